@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code bench report} and {@code bench compare} on results that a test makes up. */
+/** Runs {@code bench report} and {@code bench compare} in a temporary directory. */
 abstract class AbstractReportTest {
     static final String ALLOCATION = "gc.alloc.rate.norm";
 
@@ -28,18 +28,18 @@ abstract class AbstractReportTest {
 
     @TempDir
     Path directory;
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     /** Returns the exit status. */
     int bench(List<String> args, String flags) {
         List<String> all = new ArrayList<>(args);
         all.addAll(List.of("--out", directory.toString()));
         Stream.of(flags.split(" ")).filter(word -> !word.isEmpty()).forEach(all::add);
-        return execute(all.toArray(String[]::new));
+        return bench(all.toArray(String[]::new));
     }
 
-    /** Runs a command without {@code --out}, and returns its exit status. */
-    int execute(String... args) {
+    /** Runs a command as it is given, and returns its exit status. */
+    int bench(String... args) {
         output.reset();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         return Bench.execute(directory, out, out, args);
@@ -58,8 +58,8 @@ abstract class AbstractReportTest {
         return bench(List.of("compare", file("old.json", old), file("new.json", now)), flags);
     }
 
-    private String file(String name, List<JmhJson> results) throws IOException {
-        return Files.writeString(directory.resolve(name), results.toString()).toString();
+    String file(String name, Object content) throws IOException {
+        return Files.writeString(directory.resolve(name), content.toString()).toString();
     }
 
     JsonNode json(String name) throws IOException {

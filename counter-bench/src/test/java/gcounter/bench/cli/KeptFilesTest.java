@@ -68,7 +68,7 @@ class KeptFilesTest extends AbstractReportTest {
         assertThat(run.resolve("report.md")).content().contains(Release.PASSWORD);
         Files.writeString(run.resolve("report.md"), "My conclusion", StandardOpenOption.APPEND);
 
-        assertThat(execute("report", run.toString())).isZero();
+        assertThat(bench("report", run.toString())).isZero();
 
         for (String name : List.of("report.md", "report.txt", "report.html", "verdicts.json")) {
             assertThat(run.resolve(name)).content().contains("-Dhttps.proxyPassword=***")
@@ -77,11 +77,11 @@ class KeptFilesTest extends AbstractReportTest {
         assertThat(run.resolve("earlier-report/report.md")).content().endsWith("My conclusion");
         assertThat(output()).contains("'" + run.resolve("earlier-report") + "'");
 
-        assertThat(execute("report", run.toString())).isZero();
+        assertThat(bench("report", run.toString())).isZero();
         assertThat(output()).doesNotContain("earlier-report");
 
         Files.delete(run.resolve(".report-checksums"));
-        assertThat(execute("report", run.toString())).isZero();
+        assertThat(bench("report", run.toString())).isZero();
         assertThat(run.resolve("earlier-report-2/report.md")).exists();
         assertThat(output()).contains("'" + run.resolve("earlier-report-2") + "'");
     }

@@ -5,31 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.testkit.Release;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The results and exit statuses of the releases still work. */
-class ReleasedTest {
-    @TempDir
-    private Path directory;
-
-    private final ByteArrayOutputStream text = new ByteArrayOutputStream();
-
+class ReleasedTest extends AbstractReportTest {
     private static String results(Release release, String run) {
         return release.path("store/bench/" + run + "/results.json").toString();
-    }
-
-    private int bench(String... args) {
-        PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
-        return Bench.execute(directory, out, out, args);
     }
 
     @ParameterizedTest
@@ -39,13 +26,13 @@ class ReleasedTest {
         assertThat(bench("compare", results(release, "after"), results(release, "before"), "--out",
                 directory.toString())).isEqualTo(1);
         assertThat(directory.resolve("comparison.html")).content().contains("), worse");
-        assertThat(text.toString(StandardCharsets.UTF_8)).contains(slower + " slower, 0 faster");
+        assertThat(output.toString(StandardCharsets.UTF_8)).contains(slower + " slower, 0 faster");
     }
 
     @ParameterizedTest
     @EnumSource(Release.class)
     void reportsOnResults(Release release) {
-        assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(text.toString())
+        assertThat(bench("report", "--out", directory.toString(), results(release, "before"))).as(this::output)
                 .isZero();
         assertThat(directory.resolve("report.txt")).content().contains(release.commit);
     }
@@ -56,7 +43,7 @@ class ReleasedTest {
         String verdict = "c1 against now: CPU time per request once warm " + release.expected("bench.warm-ratio");
         int status = bench("report", "--out", directory.toString(), results(release, "experiment"));
 
-        assertThat(status).as(text.toString()).isZero();
+        assertThat(status).as(this::output).isZero();
         assertThat(directory.resolve("report.txt")).content()
                 .containsIgnoringCase("while cold")
                 .contains(verdict, release.commit);
@@ -70,7 +57,7 @@ class ReleasedTest {
     }
 
     private void assertVerdictsHaveEachKey(String results) throws IOException {
-        assertThat(bench("report", "--out", directory.toString(), results)).as(text.toString()).isZero();
+        assertThat(bench("report", "--out", directory.toString(), results)).as(this::output).isZero();
 
         List<String> released = keys(Path.of(results).resolveSibling("verdicts.json"));
         assertThat(released).contains("/comparisons/variant/name");

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.ObjectArrays;
 import gcounter.bench.tool.results.JmhJson;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -23,34 +22,13 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that invite a wrong answer, from the command line to the verdict. */
-class VerdictsTest {
-    private static final String ALLOC = "gc.alloc.rate.norm";
+class VerdictsTest extends AbstractReportTest {
     private static final Pattern RESULT = Pattern.compile("[\\d.]+× \\(.*?\\), \\w+");
-
-    @TempDir
-    private Path directory;
-
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-
-    private int bench(String... args) {
-        output.reset();
-        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        return Bench.execute(directory, out, out, args);
-    }
-
-    private String output() {
-        return output.toString(StandardCharsets.UTF_8).replaceAll(" +", " ");
-    }
-
-    private String file(String name, Object content) throws IOException {
-        return Files.writeString(directory.resolve(name), content.toString()).toString();
-    }
 
     private int compare(List<JmhJson> old, List<JmhJson> now) throws IOException {
         return bench("compare", file("old.json", old), file("new.json", now), "--out", directory.toString());
@@ -320,7 +298,7 @@ class VerdictsTest {
     private static List<JmhJson> allocating(String bytes) {
         double[][] forks = Stream.of(bytes.split(" ")).map(fork -> new double[] {Double.parseDouble(fork)})
                 .toArray(double[][]::new);
-        return List.of(time("a.B.c", 1).secondary(ALLOC, "B/op", forks));
+        return List.of(time("a.B.c", 1).secondary(ALLOCATION, "B/op", forks));
     }
 
     private static JmhJson oneFork(String benchmark, double nanos) {
@@ -344,8 +322,10 @@ class VerdictsTest {
     @ParameterizedTest
     @CsvSource({"24, 1024, 1", "0, 24, 1", "24, 24, 2", "0, 0, 2", "1024, 24, 2"})
     void oneForkDecidesOnAllocationButNotOnTime(double old, double now, int status) throws IOException {
-        String before = file("old.json", List.of(oneFork("a.B.c", 1).secondary(ALLOC, "B/op", new double[][] {{old}})));
-        String after = file("new.json", List.of(oneFork("a.B.c", 9).secondary(ALLOC, "B/op", new double[][] {{now}})));
+        String before = file("old.json",
+                List.of(oneFork("a.B.c", 1).secondary(ALLOCATION, "B/op", new double[][] {{old}})));
+        String after = file("new.json",
+                List.of(oneFork("a.B.c", 9).secondary(ALLOCATION, "B/op", new double[][] {{now}})));
 
         assertThat(bench("compare", before, after, "--fail-on", "alloc", "--out", directory.toString()))
                 .isEqualTo(status);
