@@ -36,6 +36,14 @@ class SweepFiguresTest {
         assertThat(Files.readAllLines(PAGE)).contains("| " + millis + " ms | " + trade(series) + " |" + cpu + " |");
     }
 
+    @Test
+    void theRepeatHasTheCpuTimeOfItsTests() throws IOException {
+        MaelstromSeries none = series("commit-interval-repeat", "0ms");
+        MaelstromSeries longest = series("commit-interval-repeat", "5ms");
+
+        assertThat(Files.readString(PAGE)).contains("saved an eighth at 5 ms: " + longest.dividedBy(none, CPU));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 8})
     void aFewClientsHaveTheRatesAndMessagesOfTheirTests(int clients) throws IOException {
