@@ -6,7 +6,7 @@
   <parent>
     <groupId>gcounter</groupId>
     <artifactId>gcounter</artifactId>
-    <version>2.0.0</version>
+    <version>3.0.0</version>
   </parent>
 
   <artifactId>counter-node</artifactId>
