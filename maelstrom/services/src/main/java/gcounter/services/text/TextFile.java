@@ -1,11 +1,13 @@
 package gcounter.services.text;
 
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.input.XmlStreamReader;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Reads a user's text file, in the encoding of its byte-order mark, and otherwise as UTF-8. Stateless. */
 public final class TextFile {
@@ -28,8 +30,9 @@ public final class TextFile {
 
     /** Replaces bytes that make no sense in the encoding. */
     public static String readLeniently(Path file) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file)) {
-            return IOUtils.toString(XmlStreamReader.builder().setInputStream(bytes).get());
+        try (BOMInputStream bytes =
+                BOMInputStream.builder().setPath(file).setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE).get()) {
+            return IOUtils.toString(bytes, bytes.hasBOM() ? bytes.getBOMCharsetName() : "UTF-8");
         }
     }
 }
