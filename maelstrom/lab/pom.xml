@@ -37,10 +37,10 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
-    <!-- The statistics. -->
+    <!-- Student's t. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
-      <artifactId>commons-math3</artifactId>
+      <artifactId>commons-statistics-distribution</artifactId>
     </dependency>
     <!-- Draws flame graphs. The nodes' JVMs load its native library. -->
     <dependency>

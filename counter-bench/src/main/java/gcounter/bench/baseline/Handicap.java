@@ -1,17 +1,18 @@
 package gcounter.bench.baseline;
 
 import gcounter.bench.Home;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.security.ProtectionDomain;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * A Java agent that slows the node's hot path down by a known share, to calibrate experiments. With
@@ -92,30 +93,20 @@ public final class Handicap implements ClassFileTransformer {
         if (name == null || !name.startsWith("gcounter/node/")) {
             return null;
         }
-        ClassWriter writer = new ClassWriter(0);
-        new ClassReader(code).accept(new ClassVisitor(Opcodes.ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(int access, String method, String type, String generic, String[] thrown) {
-                return new ReadHook(super.visitMethod(access, method, type, generic, thrown));
-            }
-        }, 0);
-        return writer.toByteArray();
+        ClassFile classFile = ClassFile.of();
+        return classFile.transformClass(classFile.parse(code), ClassTransform.transformingMethodBodies(Handicap::hook));
     }
 
-    /** Inserts {@link #beforeRead} before each read from a stream or a channel. */
-    private static final class ReadHook extends MethodVisitor {
-        ReadHook(MethodVisitor next) {
-            super(Opcodes.ASM9, next);
+    /** Copies an element of a method, and inserts {@link #beforeRead} if it reads from a stream or a channel. */
+    private static void hook(CodeBuilder code, CodeElement element) {
+        if (element instanceof InvokeInstruction call && readsInput(call)) {
+            code.invokestatic(ClassDesc.of(Handicap.class.getName()), "beforeRead", ConstantDescs.MTD_void);
         }
+        code.with(element);
+    }
 
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
-            boolean isInput = owner.endsWith("InputStream") || owner.endsWith("Channel");
-            if (isInput && name.equals("read")) {
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Handicap.class), "beforeRead", "()V",
-                        false);
-            }
-            super.visitMethodInsn(opcode, owner, name, type, isInterface);
-        }
+    private static boolean readsInput(InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        return call.name().equalsString("read") && (owner.endsWith("InputStream") || owner.endsWith("Channel"));
     }
 }

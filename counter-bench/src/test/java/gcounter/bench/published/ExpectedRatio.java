@@ -2,7 +2,7 @@ package gcounter.bench.published;
 
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * A ratio with its interval, as {@code doc/statistics.md} and the javadoc of {@code PairedRounds} describe it. It is
@@ -32,7 +32,7 @@ record ExpectedRatio(double value, double low, double high) {
         int rounds = logs.length;
         double mean = RawResults.mean(logs);
         double squares = DoubleStream.of(logs).map(log -> (log - mean) * (log - mean)).sum();
-        double t = new TDistribution(rounds - 1 - winsorized(rounds)).inverseCumulativeProbability(0.975);
+        double t = TDistribution.of(rounds - 1 - winsorized(rounds)).inverseCumulativeProbability(0.975);
         double error = t * Math.sqrt(squares / rounds / (rounds - 1));
         return Math.max(error, Math.min(1.5 * error, Math.max(0.024, 0.4 * Math.abs(mean))));
     }

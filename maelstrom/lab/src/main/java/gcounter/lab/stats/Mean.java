@@ -1,9 +1,9 @@
 package gcounter.lab.stats;
 
+import com.google.common.math.Stats;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.commons.math3.distribution.TDistribution;
-import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * The mean of a sample, with what a t-test needs to know about it. Immutable.
@@ -20,7 +20,8 @@ record Mean(double value, double variance, double degreesOfFreedom) {
     }
 
     static Mean of(double[] values, int degreesOfFreedom) {
-        return new Mean(StatUtils.mean(values), StatUtils.variance(values) / values.length, degreesOfFreedom);
+        Stats sample = Stats.of(values);
+        return new Mean(sample.mean(), sample.sampleVariance() / values.length, degreesOfFreedom);
     }
 
     /** Subtracts the mean of an independent sample. The degrees of freedom are Welch's and Satterthwaite's. */
@@ -43,11 +44,11 @@ record Mean(double value, double variance, double degreesOfFreedom) {
     }
 
     private double quantile() {
-        return new TDistribution(null, degreesOfFreedom).inverseCumulativeProbability((1 + CONFIDENCE) / 2);
+        return TDistribution.of(degreesOfFreedom).inverseCumulativeProbability((1 + CONFIDENCE) / 2);
     }
 
     /** Returns the probability that the mean is off by more than this multiple of its {@link #error}. */
     double probabilityBeyond(double errors) {
-        return 2 * new TDistribution(null, degreesOfFreedom).cumulativeProbability(-errors * studentsT());
+        return 2 * TDistribution.of(degreesOfFreedom).cumulativeProbability(-errors * studentsT());
     }
 }

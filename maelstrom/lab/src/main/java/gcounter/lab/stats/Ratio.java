@@ -1,6 +1,7 @@
 package gcounter.lab.stats;
 
-import org.apache.commons.math3.util.Precision;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 
 /**
  * One figure divided by another, with the 95 % confidence interval. {@link PairedRounds} estimates it within a run, and
@@ -70,8 +71,14 @@ public record Ratio(double value, double low, double high, int rounds) {
 
     /** Returns the ratio as it is written with so many decimals. */
     public Ratio rounded(int decimals) {
-        return new Ratio(Precision.round(value, decimals), Precision.round(low, decimals),
-                Precision.round(high, decimals), rounds);
+        return new Ratio(round(value, decimals), round(low, decimals), round(high, decimals), rounds);
+    }
+
+    private static double round(double figure, int decimals) {
+        if (!Double.isFinite(figure)) {
+            return figure;
+        }
+        return BigDecimal.valueOf(figure).setScale(decimals, RoundingMode.HALF_UP).doubleValue();
     }
 
     /** Returns the ratio with its sides swapped. */

@@ -1,10 +1,9 @@
 package gcounter.lab.stats;
 
-import com.google.common.primitives.Doubles;
+import com.google.common.math.Stats;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The means from which a ratio and the ends of its interval are worked out. They are means of logarithms, because the
@@ -33,11 +32,11 @@ record Winsorized(Mean lower, double centre, Mean upper) {
         int degreesOfFreedom = last - outer;
         Mean lower = Mean.of(clamp(logarithms, 0, last - outer), degreesOfFreedom);
         Mean upper = Mean.of(clamp(logarithms, outer, last), degreesOfFreedom);
-        return new Winsorized(lower, StatUtils.mean(clamp(logarithms, outer, last - outer)), upper);
+        return new Winsorized(lower, Stats.meanOf(clamp(logarithms, outer, last - outer)), upper);
     }
 
     private static double[] clamp(double[] sorted, int from, int to) {
-        return Arrays.stream(sorted).map(value -> Doubles.constrainToRange(value, sorted[from], sorted[to])).toArray();
+        return Arrays.stream(sorted).map(value -> Math.clamp(value, sorted[from], sorted[to])).toArray();
     }
 
     /** Divides by an independent sample. A quotient is lowest where its divisor is highest. */
