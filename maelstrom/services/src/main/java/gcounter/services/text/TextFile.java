@@ -5,6 +5,8 @@ import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
 import static org.apache.commons.io.ByteOrderMark.UTF_8;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BOMInputStream;
@@ -32,7 +34,8 @@ public final class TextFile {
     public static String readLeniently(Path file) throws IOException {
         try (BOMInputStream bytes =
                 BOMInputStream.builder().setPath(file).setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE).get()) {
-            return IOUtils.toString(bytes, bytes.hasBOM() ? bytes.getBOMCharsetName() : "UTF-8");
+            Charset encoding = bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : StandardCharsets.UTF_8;
+            return IOUtils.toString(bytes, encoding);
         }
     }
 }

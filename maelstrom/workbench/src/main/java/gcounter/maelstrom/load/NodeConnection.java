@@ -77,7 +77,7 @@ final class NodeConnection extends NodeLink {
         ask("load", "{\"type\":\"ping\",\"msg_id\":0}");
         flush();
         loop.schedule(() -> {
-            if (channel == fresh && !ready) {
+            if (fresh.equals(channel) && !ready) {
                 close("it does not answer");
             }
         }, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);

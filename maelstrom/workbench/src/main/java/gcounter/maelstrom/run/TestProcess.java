@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,8 @@ public final class TestProcess {
     }
 
     private void sendOptions() {
-        try (Writer file = new OutputStreamWriter(process.stdin(), System.getProperty("native.encoding"))) {
+        Charset encoding = Charset.forName(System.getProperty("native.encoding"));
+        try (Writer file = new OutputStreamWriter(process.stdin(), encoding)) {
             for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
                 file.write('"' + IN_ARGUMENT_FILE.escape(option) + "\"\n");
             }
