@@ -111,6 +111,17 @@ class BuildIT {
     }
 
     @Test
+    void anOldMavenGetsOneLine() throws Exception {
+        String maven = "echo '[ERROR] Rule 1 failed:'; echo '[ERROR] Building needs Maven 3.10.'; echo Help; exit 1";
+        Programs.write(directory.resolve("tools/mvn"), "#!/bin/sh\n" + maven + "\n");
+
+        Result result = shell("echo second >" + NODE + " && " + BUILD);
+
+        assertThat(result.status()).isEqualTo(255);
+        assertThat(result.output().lines().skip(1)).containsExactly("test: building needs Maven 3.10.");
+    }
+
+    @Test
     void anEditWithAnOldTimeIsCompiledByTheUsersOwnMavenToo() throws Exception {
         shell("echo second >" + NODE + " && touch -t 200101010000 " + NODE + " && mvn");
 
