@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <!-- Parses the messages that are not on the hot path. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>

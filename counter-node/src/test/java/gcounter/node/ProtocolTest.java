@@ -2,10 +2,10 @@ package gcounter.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.wire.Client;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** A node n0 with one peer, n1. The test plays its client c1 and seq-kv. */
 public abstract class ProtocolTest {
@@ -93,7 +93,7 @@ public abstract class ProtocolTest {
     }
 
     protected static boolean isTo(String dest, JsonNode message) {
-        return message.get("dest").textValue().equals(dest);
+        return message.get("dest").stringValue().equals(dest);
     }
 
     /** The bodies of the messages to the receiver. */
@@ -108,7 +108,7 @@ public abstract class ProtocolTest {
 
     /** The call to seq-kv for this key. */
     protected static JsonNode call(String key, List<JsonNode> output) {
-        return allTo("seq-kv", output).stream().filter(body -> body.get("key").asText().equals(key))
+        return allTo("seq-kv", output).stream().filter(body -> body.get("key").asString().equals(key))
                 .findFirst().orElseThrow();
     }
 
@@ -124,7 +124,7 @@ public abstract class ProtocolTest {
     }
 
     protected static String type(JsonNode body) {
-        return body.get("type").textValue();
+        return body.get("type").stringValue();
     }
 
     protected static int code(JsonNode body) {

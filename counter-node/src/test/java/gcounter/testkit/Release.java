@@ -1,11 +1,11 @@
 package gcounter.testkit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The releases that first stored a form, oldest first. Each has a directory, named by its commit, with its results and
@@ -53,7 +53,7 @@ public enum Release {
 
     /** Returns a fact about its stored files, as the release printed it: for example, 22.3 for {@code test.rate}. */
     public String expected(String key) throws IOException {
-        return json("expected.json").required(key).asText();
+        return json("expected.json").required(key).asString();
     }
 
     public JsonNode json(String file) throws IOException {

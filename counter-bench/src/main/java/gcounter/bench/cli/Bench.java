@@ -29,6 +29,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.exc.StreamReadException;
 
 /** The entry point of {@code counter-bench/bench}, with its small commands. Main thread. */
 @Command(name = "bench", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class,
@@ -113,6 +114,8 @@ public final class Bench {
         }
         if (failure instanceof IOException e) {
             err.println("bench: " + FileErrors.describe(e));
+        } else if (failure instanceof StreamReadException e) {
+            err.println("bench: a file of the run is damaged, so start a new run: " + e.getOriginalMessage());
         } else {
             err.println("bench: an internal error ended the command, so there is no verdict:");
             failure.printStackTrace(err);

@@ -1,13 +1,12 @@
 package gcounter.bench.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.bench.Home;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.program.LoggedProcess;
 import gcounter.lab.stats.Ratio;
+import gcounter.services.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Runs a {@link Control} as a sweep, through the workbench's launcher. Main thread. */
 final class ControlSweep {
@@ -34,7 +34,7 @@ final class ControlSweep {
             run(control, directory, budget);
             Files.copy(directory.resolve(STORE).resolve("sweep.json"), done);
         }
-        JsonNode ratios = new ObjectMapper().readTree(done.toFile()).at("/differences/0/ratios");
+        JsonNode ratios = Json.MAPPER.readTree(Files.readAllBytes(done)).at("/differences/0/ratios");
         Map<Phase, Ratio> byPhase = new EnumMap<>(Phase.class);
         byPhase.put(Phase.COLD, ratio(ratios.required("COLD_CPU")));
         byPhase.put(Phase.WARM, ratio(ratios.required("WARM_CPU")));

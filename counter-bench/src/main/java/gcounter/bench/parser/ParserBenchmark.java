@@ -1,8 +1,6 @@
 package gcounter.bench.parser;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import gcounter.bench.AbstractBenchmark;
 import gcounter.bench.Mix;
 import gcounter.bench.RequestBlock;
@@ -11,6 +9,7 @@ import gcounter.node.wire.ClientTable;
 import gcounter.node.wire.LineFramer;
 import gcounter.node.wire.RequestScanner;
 import gcounter.node.wire.RequestSink;
+import gcounter.services.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,6 +26,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * Measures the time from the bytes of a request to its client, id and delta, for Maelstrom's mix. That includes the
@@ -53,7 +53,7 @@ public class ParserBenchmark extends AbstractBenchmark implements RequestSink {
 
     record Message(long id, String src, String dest, Body body) {}
 
-    record Body(String type, long delta, long msgId) {}
+    record Body(String type, long delta, @JsonProperty("msg_id") long msgId) {}
 
     @Param
     public Parser parser;
@@ -61,8 +61,7 @@ public class ParserBenchmark extends AbstractBenchmark implements RequestSink {
     private final ClientTable clients = new ClientTable(null);
     private final RequestScanner scanner = new RequestScanner(clients);
     private final Map<String, Client> clientsByName = new HashMap<>();
-    private final ObjectReader reader =
-            new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).readerFor(Message.class);
+    private final ObjectReader reader = Json.MAPPER.readerFor(Message.class);
     private byte[] input;
     private long expectedSum;
     private long sum;
@@ -111,7 +110,7 @@ public class ParserBenchmark extends AbstractBenchmark implements RequestSink {
         }
     }
 
-    private void bind(LineFramer framer) throws IOException {
+    private void bind(LineFramer framer) {
         Message message = reader.readValue(framer.buffer(), framer.offset(), framer.length());
         Client client = clientsByName.computeIfAbsent(message.src(), Client::new);
         Body body = message.body();

@@ -1,13 +1,12 @@
 package gcounter.bench.wholenode;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.program.NodeJvm;
+import gcounter.services.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * One of the nodes that a fork measures in turn. JMH starts the forks, so a system property carries the nodes there.
@@ -24,7 +23,6 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
     public static final String OPTIONS = "options";
 
     private static final String PROPERTY = "bench.nodes";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * Returns the nodes of this fork, or one node if {@code bench} did not start the fork.
@@ -36,20 +34,12 @@ public record NodeSettings(Map<String, String> params, Path counter, NodeJvm jvm
         if (nodes == null) {
             return List.of(new NodeSettings(Map.of(OPTIONS, options), null, new NodeJvm(null, "")));
         }
-        try {
-            return JSON.readValue(nodes, new TypeReference<>() {});
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the property " + PROPERTY + " can't be read", e);
-        }
+        return Json.MAPPER.readValue(nodes, new TypeReference<>() {});
     }
 
     /** The JVM option that gives them to a fork. */
     public static String option(List<NodeSettings> nodes) {
-        try {
-            return "-D" + PROPERTY + "=" + JSON.writeValueAsString(nodes);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("settings that JSON can't hold", e);
-        }
+        return "-D" + PROPERTY + "=" + Json.MAPPER.writeValueAsString(nodes);
     }
 
     /** Returns whether a JVM option came from {@link #option}. */

@@ -2,8 +2,6 @@ package gcounter.bench.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.node.intake.Event;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.StreamOutbox;
@@ -15,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The two sides of the ladder's step for group commit. */
 class MutexCounterTest {
@@ -61,8 +61,8 @@ class MutexCounterTest {
             output.reset();
             for (String line : lines) {
                 JsonNode body = JSON.readTree(line).get("body");
-                types.add(body.get("type").asText());
-                if (body.get("type").asText().equals("cas")) {
+                types.add(body.get("type").asString());
+                if (body.get("type").asString().equals("cas")) {
                     counter.event(Event.Answer.done("seq-kv", body.get("msg_id").asLong()));
                 }
             }

@@ -2,8 +2,6 @@ package gcounter.bench.cli;
 
 import static gcounter.bench.tool.results.JmhJson.forks;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Splitter;
 import gcounter.bench.tool.results.JmhJson;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs {@code bench report} and {@code bench compare} in a temporary directory. */
 abstract class AbstractReportTest {

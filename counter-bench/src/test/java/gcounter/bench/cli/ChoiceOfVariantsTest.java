@@ -101,7 +101,7 @@ class ChoiceOfVariantsTest extends AbstractReportTest {
         assertThat(report("--by method", results)).isEqualTo(PASSES);
         assertThat(output()).contains("Counters, locked against plain: time per operation 3.00×",
                 "Queues, plain against linked: time per operation 0.25×").doesNotContain("Missing");
-        assertThat(json("verdicts.json").at("/comparisons/0/benchmark").asText()).isEqualTo("a.Queues.plain");
+        assertThat(json("verdicts.json").at("/comparisons/0/benchmark").asString()).isEqualTo("a.Queues.plain");
     }
 
     @Test

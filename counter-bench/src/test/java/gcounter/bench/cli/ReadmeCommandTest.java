@@ -2,9 +2,6 @@ package gcounter.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.catalog.PictureRow;
 import gcounter.bench.tool.catalog.Question;
 import gcounter.bench.tool.catalog.ResultKey;
@@ -33,6 +30,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** From canned results to the tables of the manual in a repository of its own. */
 class ReadmeCommandTest {
@@ -198,8 +198,8 @@ class ReadmeCommandTest {
     void drawsBothTablesFromAnOlderRunWithoutTheDisruptorAndTheOptimisingCompiler() throws Exception {
         Path file = write("README.md", place("mutex") + place("sinks"));
         ArrayNode entries = committedEntries();
-        entries.removeIf(entry -> entry.at("/params/path").asText().startsWith("disruptor"));
-        entries.removeIf(entry -> entry.at("/params/compiler").asText().equals("c2"));
+        entries.removeIf(entry -> entry.at("/params/path").asString().startsWith("disruptor"));
+        entries.removeIf(entry -> entry.at("/params/compiler").asString().equals("c2"));
 
         assertThat(readme("--from", write("older.json", entries.toString()).toString())).as(err::toString).isZero();
         assertThat(file).content().contains("| a flood, one core |", "sink | adder+queue | striped | lock | rounds |")
@@ -210,7 +210,7 @@ class ReadmeCommandTest {
     void leavesTheContentionTableAloneIfARunHasOnlySomeOfItsCells() throws Exception {
         Path file = write("README.md", place("mutex") + place("contention"));
         ArrayNode entries = committedEntries();
-        entries.removeIf(entry -> entry.get("benchmark").asText().endsWith("ContentionBenchmark.handlers1"));
+        entries.removeIf(entry -> entry.get("benchmark").asString().endsWith("ContentionBenchmark.handlers1"));
 
         assertThat(readme("--from", write("part.json", entries.toString()).toString())).as(err::toString).isZero();
         assertThat(file).content().contains("| a flood, one core |").endsWith(place("contention"));

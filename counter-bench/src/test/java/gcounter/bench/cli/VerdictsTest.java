@@ -3,8 +3,6 @@ package gcounter.bench.cli;
 import static gcounter.bench.tool.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.ObjectArrays;
 import gcounter.bench.tool.results.JmhJson;
 import java.io.IOException;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Files that invite a wrong answer, from the command line to the verdict. */
 class VerdictsTest extends AbstractReportTest {
@@ -424,10 +424,10 @@ class VerdictsTest extends AbstractReportTest {
                 .contains("`x|<b>@y` against cheap: ", "| `x\\|<b>@y` against cheap | cheap | `x\\|<b>@y` |",
                         "| 0.99 to 1.01 | 8.91 to 9.09 |");
         JsonNode verdicts = new ObjectMapper().readTree(directory.resolve("verdicts.json").toFile());
-        assertThat(verdicts.at("/comparisons/0/verdict").asText()).isEqualTo("slower");
+        assertThat(verdicts.at("/comparisons/0/verdict").asString()).isEqualTo("slower");
         String manual = Files.readString(Path.of("doc/reports.md"));
         for (String object : List.of("", "/comparisons/0", "/comparisons/0/variant")) {
-            verdicts.at(object).fieldNames().forEachRemaining(name -> assertThat(manual).contains("`" + name + "`"));
+            verdicts.at(object).propertyNames().forEach(name -> assertThat(manual).contains("`" + name + "`"));
         }
     }
 

@@ -3,7 +3,6 @@ package gcounter.bench.cli;
 import static gcounter.bench.tool.results.JmhJson.forks;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.bench.tool.results.JmhJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the remarks on a run that has measured something other than its command suggests. */
 class WhatWasMeasuredTest extends AbstractReportTest {
@@ -24,7 +24,7 @@ class WhatWasMeasuredTest extends AbstractReportTest {
     }
 
     private List<String> remarks(String file) throws IOException {
-        return json(file).get("remarks").valueStream().map(JsonNode::asText).toList();
+        return json(file).get("remarks").valueStream().map(JsonNode::asString).toList();
     }
 
     private void assertInAnswerAndReport(String remark) throws IOException {
@@ -126,6 +126,6 @@ class WhatWasMeasuredTest extends AbstractReportTest {
         assertThat(report("--by storeMicros --threshold 5", results)).isEqualTo(PASSES);
 
         assertThat(json("verdicts.json").get("comparisons")).singleElement()
-                .satisfies(row -> assertThat(row.at("/params/node").asText()).isEqualTo("mutex"));
+                .satisfies(row -> assertThat(row.at("/params/node").asString()).isEqualTo("mutex"));
     }
 }

@@ -1,7 +1,5 @@
 package gcounter.bench.published;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.MoreCollectors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +7,8 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Works out the value of each fork from the raw data in a file of results, with none of the product's code. */
 final class RawResults {
@@ -29,15 +29,15 @@ final class RawResults {
      * @param variant the value of any further parameter
      */
     JsonNode entry(String benchmark, List<String> params, String variant) {
-        return entries.valueStream().filter(entry -> entry.get("benchmark").asText().endsWith(benchmark))
+        return entries.valueStream().filter(entry -> entry.get("benchmark").asString().endsWith(benchmark))
                 .filter(entry -> params.stream().allMatch(param -> has(entry, param)))
-                .filter(entry -> entry.get("params").valueStream().anyMatch(value -> value.asText().equals(variant)))
+                .filter(entry -> entry.get("params").valueStream().anyMatch(value -> value.asString().equals(variant)))
                 .collect(MoreCollectors.onlyElement());
     }
 
     private static boolean has(JsonNode entry, String param) {
         String name = param.substring(0, param.indexOf('='));
-        return param.equals(name + "=" + entry.get("params").path(name).asText());
+        return param.equals(name + "=" + entry.get("params").path(name).asString());
     }
 
     /** @param figure {@code mean} for JMH's score, a percentile such as {@code p99}, or a counter */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import gcounter.bench.tool.readme.FigureTable;
 import gcounter.bench.tool.readme.Readmes;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Holds the figures in the pages and in the committed report to a second calculation from the raw data. */
 @Thorough
@@ -226,7 +226,7 @@ class RecalculationTest {
         JsonNode other = raw.entry(words.get(0), params, theirs);
 
         assertThat(other.get("rounds")).as("the rounds of %s", ours).isEqualTo(own.get("rounds"));
-        boolean isRate = figure.equals("mean") && own.get("mode").asText().equals("thrpt");
+        boolean isRate = figure.equals("mean") && own.get("mode").asString().equals("thrpt");
         double[] ownForks = RawResults.forks(own, figure);
         double[] otherForks = RawResults.forks(other, figure);
         int shared = Math.min(ownForks.length, otherForks.length);

@@ -1,10 +1,10 @@
 package gcounter.node.crdt;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The news that a node has sent to a relay, and that may not have reached everyone. Gossip has no replies, so a total
@@ -37,7 +37,7 @@ final class UnconfirmedNews {
     /** Takes the totals in the gossip of an earlier node. */
     void confirm(JsonNode totals) {
         for (String entry : counter.totals().keySet()) {
-            long shown = totals.path(entry).asLong();
+            long shown = totals.path(entry).asLong(0);
             confirmed.put(entry, Math.max(shown, confirmed.getOrDefault(entry, 0L)));
         }
         dropConfirmed();

@@ -1,17 +1,18 @@
 package gcounter.node.handler;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.wire.LineFramer;
-import java.io.IOException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Parses a line into Jackson Databind's tree. This class uses Jackson's parser without an {@code ObjectMapper}, because
@@ -33,25 +34,29 @@ public final class JsonTree {
                     .build())
             .build();
 
-    /** The line's only value; a {@link MissingNode} when the line is blank. */
-    public JsonNode read(byte[] bytes, int offset, int length) throws IOException {
-        try (JsonParser parser = factory.createParser(bytes, offset, length)) {
+    /**
+     * The line's only value; a {@link MissingNode} when the line is blank.
+     *
+     * @throws JacksonException if the line is not one JSON value within the bounds
+     */
+    public JsonNode read(byte[] bytes, int offset, int length) {
+        try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), bytes, offset, length)) {
             if (parser.nextToken() == null) {
                 return MissingNode.getInstance();
             }
             JsonNode value = value(parser);
             if (parser.nextToken() != null) {
-                throw new JsonParseException(parser, "something follows the first value");
+                throw new StreamReadException(parser, "something follows the first value");
             }
             return value;
         }
     }
 
-    private static JsonNode value(JsonParser parser) throws IOException {
+    private static JsonNode value(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> object(parser);
             case START_ARRAY -> array(parser);
-            case VALUE_STRING -> NODES.textNode(parser.getText());
+            case VALUE_STRING -> NODES.stringNode(parser.getString());
             case VALUE_NUMBER_INT -> integer(parser);
             case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());
             case VALUE_TRUE -> NODES.booleanNode(true);
@@ -60,13 +65,13 @@ public final class JsonTree {
         };
     }
 
-    private static JsonNode integer(JsonParser parser) throws IOException {
+    private static JsonNode integer(JsonParser parser) {
         return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
                 ? NODES.numberNode(parser.getBigIntegerValue())
                 : NODES.numberNode(parser.getLongValue());
     }
 
-    private static ObjectNode object(JsonParser parser) throws IOException {
+    private static ObjectNode object(JsonParser parser) {
         ObjectNode object = NODES.objectNode();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
@@ -76,7 +81,7 @@ public final class JsonTree {
         return object;
     }
 
-    private static ArrayNode array(JsonParser parser) throws IOException {
+    private static ArrayNode array(JsonParser parser) {
         ArrayNode array = NODES.arrayNode();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             array.add(value(parser));

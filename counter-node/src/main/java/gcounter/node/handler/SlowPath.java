@@ -1,16 +1,15 @@
 package gcounter.node.handler;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.JsonText;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Parses with Jackson the lines that the scanner does not know: init, gossip, replies of services, requests in an
@@ -30,10 +29,8 @@ public final class SlowPath {
         JsonNode message;
         try {
             message = json.read(bytes, offset, length);
-        } catch (IOException e) {
-            // Jackson throws a plain IOException for a line that starts like UTF-16 or UTF-32 and is neither.
-            warn(e instanceof JsonProcessingException syntax ? syntax.getOriginalMessage() : e.getMessage(),
-                    bytes, offset, length);
+        } catch (JacksonException e) {
+            warn(e.getOriginalMessage(), bytes, offset, length);
             return;
         }
         if (message.isMissingNode()) {
@@ -41,21 +38,21 @@ public final class SlowPath {
         }
         JsonNode source = message.path("src");
         JsonNode body = message.path("body");
-        String type = body.path("type").textValue();
-        if (!source.isTextual() || source.textValue().isEmpty()) {
+        String type = body.path("type").stringValue(null);
+        if (!source.isString() || source.stringValue().isEmpty()) {
             warn("\"src\" must name the sender", bytes, offset, length);
-        } else if (source.textValue().length() > Client.MAX_NAME) {
+        } else if (source.stringValue().length() > Client.MAX_NAME) {
             warn("\"src\" is longer than " + Client.MAX_NAME + " characters", bytes, offset, length);
         } else if (type == null) {
             warn("\"body\" must be an object with a \"type\"", bytes, offset, length);
         } else if (type.equals("gossip")) {
-            submitter.deliver(new Event.PeerTotals(source.textValue(), body.path("totals"), ""));
+            submitter.deliver(new Event.PeerTotals(source.stringValue(), body.path("totals"), ""));
         } else if (isReply(type, body)) {
-            submitter.deliver(Event.Answer.of(source.textValue(), body));
+            submitter.deliver(Event.Answer.of(source.stringValue(), body));
         } else if (!isMessageId(body.path("msg_id"))) {
             warn("\"msg_id\" must be a whole number, or nobody can be answered", bytes, offset, length);
         } else {
-            request(submitter, message, new Client(source.textValue()), type);
+            request(submitter, message, new Client(source.stringValue()), type);
         }
     }
 
@@ -70,7 +67,7 @@ public final class SlowPath {
     private static void request(Submitter submitter, JsonNode message, Client client, String type) {
         JsonNode body = message.get("body");
         long messageId = body.get("msg_id").longValue();
-        String asked = message.path("dest").asText("");
+        String asked = message.path("dest").asString("");
         if (type.equals("init")) {
             init(submitter, asked, client, messageId, body);
         } else if (!submitter.isInitialised()) {
@@ -90,14 +87,14 @@ public final class SlowPath {
         JsonNode nodeId = body.path("node_id");
         List<String> nodeIds = new ArrayList<>();
         for (JsonNode id : body.path("node_ids")) {
-            nodeIds.add(id.asText());
+            nodeIds.add(id.asString(""));
         }
-        if (submitter.isInitialised() && !submitter.nodeId().equals(nodeId.textValue())) {
+        if (submitter.isInitialised() && !submitter.nodeId().equals(nodeId.stringValue(null))) {
             submitter.refuse(client, messageId, ErrorCode.MALFORMED_REQUEST,
                     "this node is \"" + submitter.nodeId() + "\" already and can't become " + shown(nodeId));
-        } else if (nodeId.isTextual() && nodeIds.contains(nodeId.textValue())) {
-            submitter.identify(nodeId.textValue());
-            submitter.deliver(new Event.Init(nodeId.textValue(), List.copyOf(nodeIds), client, messageId));
+        } else if (nodeId.isString() && nodeIds.contains(nodeId.stringValue())) {
+            submitter.identify(nodeId.stringValue());
+            submitter.deliver(new Event.Init(nodeId.stringValue(), List.copyOf(nodeIds), client, messageId));
         } else {
             submitter.refuse(asked, client, messageId, ErrorCode.MALFORMED_REQUEST,
                     "\"init\" needs a \"node_id\" that is one of its \"node_ids\"; got " + shown(nodeId)

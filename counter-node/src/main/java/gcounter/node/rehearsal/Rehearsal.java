@@ -1,6 +1,5 @@
 package gcounter.node.rehearsal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.handler.JsonTree;
 import gcounter.node.handler.Stdin;
 import java.io.IOException;
@@ -10,6 +9,8 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs a node's code before the first client does. A JVM loads, links, interprets and compiles code when it is first
@@ -76,9 +77,9 @@ public final class Rehearsal {
     static boolean isWorthwhile(byte[] input, int processors) {
         try {
             JsonNode body = new JsonTree().read(input, 0, input.length).path("body");
-            boolean isInit = body.path("type").asText().equals("init");
+            boolean isInit = body.path("type").asString("").equals("init");
             return isInit && body.path("node_ids").size() <= MOST_NODES_PER_PROCESSOR * processors;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return false; // several lines, or a bad one, which the real instance reports
         }
     }

@@ -1,17 +1,16 @@
 package gcounter.node.rehearsal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.handler.JsonTree;
 import gcounter.node.store.SeqKv;
 import gcounter.node.store.SlotKeys;
 import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.JsonText;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The seq-kv of a rehearsal. It loses an answer now and then, so the node repeats a CAS and sees it fail. At first it
@@ -33,7 +32,7 @@ final class ScriptedStore {
     }
 
     /** Executes the calls among the node's messages. */
-    void receive(String lines) throws IOException {
+    void receive(String lines) {
         int at = lines.indexOf(ADDRESS);
         while (at >= 0) {
             int start = lines.lastIndexOf('\n', at) + 1;
@@ -59,8 +58,8 @@ final class ScriptedStore {
     }
 
     private String execute(JsonNode call) {
-        String key = call.get("key").asText();
-        String type = call.get("type").asText();
+        String key = call.get("key").stringValue();
+        String type = call.get("type").stringValue();
         String held = values.get(key);
         if (type.equals("write")) {
             values.put(key, JsonText.of(call.get("value")));

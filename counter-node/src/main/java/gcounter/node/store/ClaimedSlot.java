@@ -1,10 +1,10 @@
 package gcounter.node.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.JsonText;
 import gcounter.node.wire.Outbox;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A slot of this process, with the token that the process writes there. If the slot shows another token after its
@@ -43,7 +43,7 @@ public abstract class ClaimedSlot {
     }
 
     final boolean isOurs(JsonNode value) {
-        return value.path("owner").asText().equals(token);
+        return value.path("owner").asString("").equals(token);
     }
 
     /**

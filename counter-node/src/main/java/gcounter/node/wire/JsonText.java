@@ -1,10 +1,13 @@
 package gcounter.node.wire;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.StringJoiner;
+import tools.jackson.databind.JsonNode;
 
-/** Writes a tree as JSON. {@code JsonNode.toString} does the same, but first loads a whole {@code ObjectMapper}. */
+/**
+ * Writes a tree as JSON. {@code JsonNode.toString} does the same, but first loads a whole {@code ObjectMapper}, and
+ * throws beyond 500 levels.
+ */
 public final class JsonText {
     private JsonText() {}
 
@@ -15,7 +18,10 @@ public final class JsonText {
         if (value.isArray()) {
             return array(value);
         }
-        return value.isTextual() ? Outbox.quote(value.textValue()) : value.asText();
+        if (value.isNull()) {
+            return "null";
+        }
+        return value.isString() ? Outbox.quote(value.stringValue()) : value.asString();
     }
 
     private static String object(JsonNode object) {

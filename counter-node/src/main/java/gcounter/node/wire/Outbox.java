@@ -1,7 +1,7 @@
 package gcounter.node.wire;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Takes the messages of a node: replies to clients, calls to seq-kv, gossip. Flusher. */
 public interface Outbox {
@@ -37,6 +37,6 @@ public interface Outbox {
 
     /** The text as a JSON string, quotes included. */
     static String quote(String text) {
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
     }
 }

@@ -1,6 +1,5 @@
 package gcounter.node.exploration;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.handler.SlowPath;
 import gcounter.node.handler.Warnings;
 import gcounter.node.intake.Intake;
@@ -28,6 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A digest of a node's state. Two nodes with the same digest respond alike to every input. It visits all objects that

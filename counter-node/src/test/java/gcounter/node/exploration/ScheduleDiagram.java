@@ -1,9 +1,9 @@
 package gcounter.node.exploration;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Draws a schedule as a table, with a column for the clients, each process and seq-kv, and a row for each step. {@code
@@ -120,8 +120,8 @@ final class ScheduleDiagram {
 
     private String value(int number) {
         JsonNode value = model.vocabulary().value(number);
-        return value.isObject() ? value.get("owner").asText() + ':' + SlotInvariants.totalOf(value)
-                + (value.has("slots") ? "/" + value.get("slots") : "") : value.asText("none");
+        return value.isObject() ? value.get("owner").asString() + ':' + SlotInvariants.totalOf(value)
+                + (value.has("slots") ? "/" + value.get("slots") : "") : value.asString("none");
     }
 
     private String[] row() {

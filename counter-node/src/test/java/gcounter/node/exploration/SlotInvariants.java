@@ -1,7 +1,7 @@
 package gcounter.node.exploration;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What must hold of the slots at all times. The first two keys are the nodes' main slots, and their extra ones follow
@@ -137,7 +137,7 @@ final class SlotInvariants {
     }
 
     private String owner(int value) {
-        return vocabulary.value(value).path("owner").asText();
+        return vocabulary.value(value).path("owner").asString();
     }
 
     private void remember(int value) {

@@ -1,13 +1,12 @@
 package gcounter.node.exploration;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Numbers all messages, keys and values, so that each is parsed once. */
 final class Vocabulary {
@@ -100,8 +99,8 @@ final class Vocabulary {
 
     private Output parse(int process, JsonNode message) {
         JsonNode body = message.get("body");
-        String type = body.get("type").textValue();
-        if (message.get("dest").textValue().equals("seq-kv")) {
+        String type = body.get("type").stringValue();
+        if (message.get("dest").stringValue().equals("seq-kv")) {
             return new Output(Output.Kind.CALL, call(process, body).number(), 0, true);
         }
         if (type.equals("gossip")) {
@@ -125,23 +124,20 @@ final class Vocabulary {
         if (known != null) {
             return known;
         }
-        ObjectNode asked = body.deepCopy();
+        ObjectNode asked = body.asObject().deepCopy();
         asked.remove("msg_id");
         int late = asked.equals(body) ? callsByNumber.size() : call(process, asked).number();
         JsonNode to = body.has("to") ? body.get("to") : body.path("value");
-        SentCall call = new SentCall(callsByNumber.size(), process, body.path("msg_id").longValue(),
-                SentCall.Kind.valueOf(body.get("type").textValue()), keys.of(body.get("key").textValue()),
-                values.of(body.path("from")), values.of(to), body.path("create_if_not_exists").booleanValue(), late);
+        SentCall call = new SentCall(callsByNumber.size(), process, body.path("msg_id").longValue(0),
+                SentCall.Kind.valueOf(body.get("type").stringValue()), keys.of(body.get("key").stringValue()),
+                values.of(body.path("from")), values.of(to), body.path("create_if_not_exists").booleanValue(false),
+                late);
         callsByNumber.add(call);
         calls.put(process + body.toString(), call);
         return call;
     }
 
     private static JsonNode tree(String line) {
-        try {
-            return JSON.readTree(line);
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(e);
-        }
+        return JSON.readTree(line);
     }
 }

@@ -3,7 +3,6 @@ package gcounter.node.flusher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import gcounter.node.intake.Submitter;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The counter never passes the range of a long, and a single handler can use all of it. */
 class AdmissionTest extends ProtocolTest {
@@ -50,7 +50,7 @@ class AdmissionTest extends ProtocolTest {
         JsonNode refusal = answer(read(2));
 
         assertThat(code(refusal)).isEqualTo(13);
-        assertThat(refusal.get("text").textValue()).contains("add up to more than 9223372036854775807");
+        assertThat(refusal.get("text").stringValue()).contains("add up to more than 9223372036854775807");
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** A write may block for seconds, and handlers go on meanwhile. */
 class BlockedWriteTest {

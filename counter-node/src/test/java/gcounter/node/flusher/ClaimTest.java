@@ -2,13 +2,13 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** How a process comes to hold its slot, whatever the store and an earlier process do meanwhile. */
 class ClaimTest extends ProtocolTest {
@@ -164,7 +164,7 @@ class ClaimTest extends ProtocolTest {
 
     @Test
     void sendsMessagesUnderItsName() {
-        assertThat(init()).allSatisfy(message -> assertThat(message.get("src").textValue()).isEqualTo("n0"));
+        assertThat(init()).allSatisfy(message -> assertThat(message.get("src").stringValue()).isEqualTo("n0"));
     }
 
     @Test

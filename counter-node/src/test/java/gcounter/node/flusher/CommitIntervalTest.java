@@ -2,7 +2,6 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests when commits start with an interval of 5 ms. */
 class CommitIntervalTest extends ProtocolTest {
@@ -76,7 +76,7 @@ class CommitIntervalTest extends ProtocolTest {
     }
 
     private List<JsonNode> execute(JsonNode call) {
-        String key = call.get("key").textValue();
+        String key = call.get("key").stringValue();
         if (type(call).equals("read")) {
             return reply(call, found(stored.get(key)));
         }

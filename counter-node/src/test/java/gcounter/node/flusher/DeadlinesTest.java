@@ -2,18 +2,18 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.ProtocolTest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that a node without input asks for the turns that its timers need. */
 class DeadlinesTest extends ProtocolTest {
     @Test
     void asksForTheTurnOfALookUp() {
         claim();
-        assertThat(call(plannedTurn(1_000)).get("key").textValue()).isEqualTo("g-counter/n1");
+        assertThat(call(plannedTurn(1_000)).get("key").stringValue()).isEqualTo("g-counter/n1");
     }
 
     @Test

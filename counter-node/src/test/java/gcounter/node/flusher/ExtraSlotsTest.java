@@ -2,7 +2,6 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.util.ArrayDeque;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests when a node commits to extra slots, how it returns to its main slot, and how it reads a peer's slots. */
 class ExtraSlotsTest extends ProtocolTest {
@@ -74,7 +74,7 @@ class ExtraSlotsTest extends ProtocolTest {
         add(4, 1);
         clock.advanceMillis(APART);
         assertThat(allTo("seq-kv", add(5, 1))).isEmpty();
-        assertThat(announcement.get("key").textValue()).isEqualTo(MAIN);
+        assertThat(announcement.get("key").stringValue()).isEqualTo(MAIN);
         assertThat(announcement.get("to").get("slots").intValue()).isEqualTo(SLOTS);
         assertThat(announcement.get("to").has("total")).isFalse();
     }
@@ -90,7 +90,7 @@ class ExtraSlotsTest extends ProtocolTest {
         assertThat(last.get("to")).hasToString("{\"owner\":" + main.get("to").get("owner") + ",\"total\":6}");
         reply(last, ok());
         assertThat(node.flusher().isSettled()).isTrue();
-        assertThat(call(add(7, 1)).get("key").textValue()).isEqualTo(MAIN);
+        assertThat(call(add(7, 1)).get("key").stringValue()).isEqualTo(MAIN);
     }
 
     @Test
@@ -181,7 +181,7 @@ class ExtraSlotsTest extends ProtocolTest {
         JsonNode read = call(reply(call("g-counter/n0/2", claims), error(22)));
         JsonNode main = call(reply(call(reply(read, found("older", 9))), ok()));
         JsonNode peer = call(reply(main, found(cas.get("to"))));
-        assertThat(peer.get("key").textValue()).isEqualTo("g-counter/n1");
+        assertThat(peer.get("key").stringValue()).isEqualTo("g-counter/n1");
         assertThat(value(reply(peer, error(20)))).isEqualTo(9);
     }
 
@@ -209,7 +209,7 @@ class ExtraSlotsTest extends ProtocolTest {
     void leavesAnExtraSlotToItsSuccessorOnceItHasStarted() {
         mainUnderWay();
         JsonNode check = takeOver(claimOther(), found("successor", 9));
-        assertThat(type(check) + " " + check.get("key").textValue()).isEqualTo("read " + MAIN);
+        assertThat(type(check) + " " + check.get("key").stringValue()).isEqualTo("read " + MAIN);
         assertThat(reply(check, found("successor", 9))).isEmpty();
         assertThat(node.flusher().failure()).contains("another process has claimed the slot");
     }
@@ -243,7 +243,7 @@ class ExtraSlotsTest extends ProtocolTest {
         Deque<JsonNode> reads = new ArrayDeque<>(allTo("seq-kv", output));
         while (value(output) == null && !reads.isEmpty()) {
             JsonNode read = reads.remove();
-            output = reply(read, answers.getOrDefault(read.get("key").textValue(), error(20)));
+            output = reply(read, answers.getOrDefault(read.get("key").stringValue(), error(20)));
             reads.addAll(allTo("seq-kv", output));
         }
         return value(output);

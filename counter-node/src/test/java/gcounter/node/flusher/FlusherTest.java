@@ -2,12 +2,12 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The node's protocol towards clients and seq-kv, message by message. */
 class FlusherTest extends ProtocolTest {
@@ -17,7 +17,7 @@ class FlusherTest extends ProtocolTest {
         assertThat(type(answer(output))).isEqualTo("init_ok");
         JsonNode claim = call(output);
         assertThat(type(claim)).isEqualTo("cas");
-        assertThat(claim.get("key").textValue()).isEqualTo("g-counter/n0");
+        assertThat(claim.get("key").stringValue()).isEqualTo("g-counter/n0");
         assertThat(claim.get("from").isNull()).isTrue();
         assertThat(total(claim)).isZero();
         assertThat(claim.get("create_if_not_exists").booleanValue()).isTrue();
@@ -35,7 +35,7 @@ class FlusherTest extends ProtocolTest {
         assertThat(cas.get("to").get("owner")).isEqualTo(claim.get("to").get("owner"));
         // What the predecessor knew of the peers is read back before anyone is served.
         JsonNode survey = call(reply(cas, ok()));
-        assertThat(survey.get("key").textValue()).isEqualTo("g-counter/n1");
+        assertThat(survey.get("key").stringValue()).isEqualTo("g-counter/n1");
         assertThat(read(7)).isEmpty();
         List<JsonNode> output = reply(survey, found("p", 2));
         assertThat(answer(output).get("value").longValue()).isEqualTo(42);
@@ -368,7 +368,7 @@ class FlusherTest extends ProtocolTest {
         claim();
         clock.advanceMillis(1_000);
         JsonNode lookup = call(node.turn());
-        assertThat(lookup.get("key").textValue()).isEqualTo("g-counter/n1");
+        assertThat(lookup.get("key").stringValue()).isEqualTo("g-counter/n1");
         reply(lookup, found("x", 30));
         assertThat(value()).isEqualTo(30);
         clock.advanceMillis(1_000);

@@ -2,8 +2,6 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import gcounter.node.intake.Event;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** A node has added 5 without a key and 70 with one, and knows a total of 900 of its peer. Then its store changes. */
 class GenerationTest extends ProtocolTest {

@@ -2,7 +2,6 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests when a look-up reads the extra slots of a peer. */
 class LookUpTest extends ProtocolTest {
@@ -140,6 +140,6 @@ class LookUpTest extends ProtocolTest {
     }
 
     private static List<String> keys(List<JsonNode> calls) {
-        return calls.stream().map(call -> call.get("key").textValue()).toList();
+        return calls.stream().map(call -> call.get("key").stringValue()).toList();
     }
 }

@@ -2,7 +2,6 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The same requests by one lane and by four end in the same total and the same replies. */
 class SeveralLanesTest {
@@ -80,10 +80,10 @@ class SeveralLanesTest {
     private static void collect(List<JsonNode> output, Set<String> replies, List<String> answers) {
         for (JsonNode message : output) {
             JsonNode body = message.get("body");
-            if (message.get("dest").textValue().equals("seq-kv")) {
+            if (message.get("dest").stringValue().equals("seq-kv")) {
                 answers.add("{\"src\":\"seq-kv\",\"dest\":\"n0\",\"body\":{\"type\":\"cas_ok\",\"in_reply_to\":"
                         + body.get("msg_id") + "}}");
-            } else if (!body.get("type").textValue().equals("init_ok")) {
+            } else if (!body.get("type").stringValue().equals("init_ok")) {
                 assertThat(replies.add(message.get("dest") + " " + body.get("in_reply_to") + ' ' + body.get("type")
                         + body.path("code"))).as("one reply for each").isTrue();
             }

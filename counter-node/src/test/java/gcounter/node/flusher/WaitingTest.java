@@ -2,7 +2,6 @@ package gcounter.node.flusher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * How long the flusher sleeps, when a node may end, and what becomes of requests that wait: all of them are given up
@@ -70,7 +70,7 @@ class WaitingTest extends ProtocolTest {
         node.flusher().abandon("it ends");
         assertThat(allTo("c1", node.takeOutput())).hasSize(2).allSatisfy(answer -> {
             assertThat(code(answer)).isEqualTo(scene.code);
-            assertThat(answer.get("text").textValue()).isEqualTo("it ends");
+            assertThat(answer.get("text").stringValue()).isEqualTo("it ends");
         });
         node.flusher().abandon("again");
         assertThat(node.takeOutput()).isEmpty();

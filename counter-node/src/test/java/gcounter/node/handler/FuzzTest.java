@@ -1,13 +1,14 @@
 package gcounter.node.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
 import gcounter.node.wire.LineFramer;
+import gcounter.testkit.BadJson;
 import gcounter.testkit.TestSize;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Mutated lines by the thousand through the real handler, with valid requests between them: every valid one is
@@ -74,6 +76,51 @@ class FuzzTest {
     }
 
     @Test
+    void anyFieldMayHaveAnyValue() {
+        String init = TEMPLATES.get(6);
+        for (String line : TEMPLATES.stream().flatMap(template -> BadJson.all(template).stream()).toList()) {
+            NodeRig node = new NodeRig(new FakeClock(), SEED, NodeRig.DURABLE);
+            node.read(init);
+            turn(node, Set.of());
+            turn(node, Set.of());
+            node.read(line, NodeRig.line("valid", "{\"type\":\"add\",\"delta\":1,\"msg_id\":1}"));
+
+            Set<Long> unanswered = new HashSet<>(Set.of(1L));
+            for (int i = 0; i < 10; i++) {
+                turn(node, unanswered);
+            }
+            assertThat(unanswered).as(line).isEmpty();
+        }
+    }
+
+    /** The node may end because its slot holds something else, but then it says so. */
+    @Test
+    void theStoreMayAnswerWithAnyValue() {
+        String slot = "{\"owner\":\"other\",\"atLeast\":9,\"slots\":2}";
+        List<String> answers = List.of("{\"type\":\"cas_ok\"", "{\"type\":\"error\",\"code\":22",
+                "{\"type\":\"read_ok\",\"value\":" + slot);
+        for (long seed = SEED; seed < SEED + LINES / 50; seed++) {
+            Random random = new Random(seed);
+            FakeClock clock = new FakeClock();
+            NodeRig node = new NodeRig(clock, seed, NodeRig.FRESH);
+            node.read(TEMPLATES.get(6));
+            assertThatCode(() -> {
+                for (int i = 0; i < 20 && node.flusher().failure() == null; i++) {
+                    node.read(TEMPLATES.get(random.nextInt(2)));
+                    clock.advanceMillis(100);
+                    node.turn().stream().filter(call -> call.get("dest").asString("").equals("seq-kv"))
+                            .map(call -> answers.get(random.nextInt(answers.size()))
+                                    + ",\"in_reply_to\":" + call.at("/body/msg_id") + "}")
+                            .map(answer -> random.nextBoolean() ? answer : BadJson.withOddValue(answer, random))
+                            .forEach(answer -> node.read(NodeRig.line("seq-kv", answer)));
+                }
+            }).as("seed %d", seed).doesNotThrowAnyException();
+            assertThat(node.flusher().failure()).as("seed %d", seed)
+                    .satisfiesAnyOf(none -> assertThat(none).isNull(), why -> assertThat(why).contains("slot"));
+        }
+    }
+
+    @Test
     void submitsALargeReadAsIfJacksonHadParsedIt() throws IOException {
         Random random = new Random(SEED);
         StringBuilder input = new StringBuilder(TEMPLATES.get(6)).append('\n');
@@ -115,14 +162,14 @@ class FuzzTest {
     private static void turn(NodeRig node, Set<Long> unanswered) {
         for (JsonNode message : node.turn()) {
             JsonNode body = message.get("body");
-            String dest = message.get("dest").textValue();
+            String dest = message.get("dest").stringValue();
             if (dest.equals("valid")) {
-                assertThat(body.get("type").textValue()).as("seed %d", SEED).isIn("add_ok", "read_ok");
+                assertThat(body.get("type").stringValue()).as("seed %d", SEED).isIn("add_ok", "read_ok");
                 boolean expected = unanswered.remove(body.get("in_reply_to").longValue());
                 assertThat(expected).as("seed %d: %s", SEED, body).isTrue();
             } else if (dest.equals("seq-kv")) {
                 node.read("{\"src\":\"seq-kv\",\"dest\":\"n0\",\"body\":{\"in_reply_to\":" + body.get("msg_id") + ","
-                        + (body.get("type").textValue().equals("cas") ? "\"type\":\"cas_ok\""
+                        + (body.get("type").stringValue().equals("cas") ? "\"type\":\"cas_ok\""
                                 : "\"type\":\"error\",\"code\":20") + "}}");
             }
         }

@@ -2,7 +2,6 @@ package gcounter.node.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import gcounter.node.wire.Client;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What a node answers to requests that can't be served: the right code, a text that helps, and nothing added. */
 class RequestHandlerTest extends ProtocolTest {
@@ -22,7 +22,7 @@ class RequestHandlerTest extends ProtocolTest {
         JsonNode reply = answer(node.exchange(request("add", 9, ",\"delta\":" + delta)));
         assertThat(code(reply)).isEqualTo(12);
         assertThat(reply.get("in_reply_to").intValue()).isEqualTo(9);
-        assertThat(reply.get("text").textValue()).contains("delta").contains("nothing was added");
+        assertThat(reply.get("text").stringValue()).contains("delta").contains("nothing was added");
         assertThat(value()).isZero();
     }
 
@@ -69,7 +69,7 @@ class RequestHandlerTest extends ProtocolTest {
     @Test
     void answersBeforeInitUnderTheRequestedName() {
         List<JsonNode> output = node.exchange(request("read", 4, "").replace("n0", "n7"));
-        assertThat(output.get(0).get("src").textValue()).isEqualTo("n7");
+        assertThat(output.get(0).get("src").stringValue()).isEqualTo("n7");
         assertThat(code(answer(output))).isEqualTo(11);
     }
 

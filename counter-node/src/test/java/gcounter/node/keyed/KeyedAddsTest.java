@@ -2,7 +2,6 @@ package gcounter.node.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import gcounter.node.intake.Submitter;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Adds that are safe to repeat, message by message. */
 class KeyedAddsTest extends ProtocolTest {
@@ -44,7 +44,7 @@ class KeyedAddsTest extends ProtocolTest {
     /** The peer's slot, which is read before a repeat is acknowledged, holds this total. */
     private List<JsonNode> surveyed(List<JsonNode> output, long total) {
         reply(allTo("seq-kv", output).stream().filter(call -> type(call).equals("read"))
-                .filter(read -> read.get("key").asText().equals(KEYED)).findFirst().orElseThrow(), error(20));
+                .filter(read -> read.get("key").asString().equals(KEYED)).findFirst().orElseThrow(), error(20));
         reply(call("g-counter/n1", output), error(20));
         return reply(call("g-counter/n1+keys", output), found("p", total));
     }
@@ -127,7 +127,7 @@ class KeyedAddsTest extends ProtocolTest {
         JsonNode conflict = answer(output);
         assertThat(conflict.get("in_reply_to").longValue()).isEqualTo(3);
         assertThat(code(conflict)).isEqualTo(22);
-        assertThat(conflict.get("text").textValue()).contains("\"b\"").contains("an add of 9").contains("nothing");
+        assertThat(conflict.get("text").stringValue()).contains("\"b\"").contains("an add of 9").contains("nothing");
         JsonNode rest = cas(output);
         assertThat(rest.get("from")).isEqualTo(fence.get("to"));
         assertThat(rest.get("to").toString()).contains("\"total\":6,\"fence\":1");
@@ -350,7 +350,7 @@ class KeyedAddsTest extends ProtocolTest {
         List<JsonNode> output = node.turn();
         assertThat(allTo("c1", output)).hasSize(2).allSatisfy(message -> {
             assertThat(code(message)).isZero();
-            assertThat(message.get("text").textValue()).contains("same key");
+            assertThat(message.get("text").stringValue()).contains("same key");
         });
         JsonNode fence = call(KEYED, output);
         assertThat(fence.get("from")).isEqualTo(group.get("from"));
@@ -398,7 +398,7 @@ class KeyedAddsTest extends ProtocolTest {
         claim();
         JsonNode refusal = answer(reply(call(addOnce(1, Long.MAX_VALUE, "a")), found("p", 0)));
         assertThat(code(refusal)).isEqualTo(12);
-        assertThat(refusal.get("text").textValue()).contains("nothing was added");
+        assertThat(refusal.get("text").stringValue()).contains("nothing was added");
         assertThat(call(addOnce(2, 5, "a")).get("keys").toString()).isEqualTo("{\"a\":5}");
     }
 
@@ -442,6 +442,6 @@ class KeyedAddsTest extends ProtocolTest {
     void answersAnEarlyFreshReadAfterTheClaim() {
         JsonNode claim = call(init());
         assertThat(freshRead(2)).isEmpty();
-        assertThat(call(claimed(claim)).get("key").textValue()).isEqualTo("g-counter/n0/barrier");
+        assertThat(call(claimed(claim)).get("key").stringValue()).isEqualTo("g-counter/n0/barrier");
     }
 }

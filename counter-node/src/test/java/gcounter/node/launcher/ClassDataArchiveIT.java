@@ -3,7 +3,6 @@ package gcounter.node.launcher;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Repository;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests that the node's launcher keeps its class-data archive up to date. Uses a JDK that logs its arguments. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -196,7 +196,7 @@ class ClassDataArchiveIT {
         assertThat(Await.exit(node)).isZero();
         assertThat(lines.get(0)).contains("init_ok");
         for (String line : lines) {
-            assertThat(new ObjectMapper().readTree(line).path("body").path("type").isTextual()).as(line).isTrue();
+            assertThat(new ObjectMapper().readTree(line).path("body").path("type").isString()).as(line).isTrue();
         }
     }
 

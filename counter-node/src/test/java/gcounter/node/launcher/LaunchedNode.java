@@ -2,9 +2,6 @@ package gcounter.node.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.testkit.Repository;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A node's process, for which a test plays clients and store. */
 final class LaunchedNode implements AutoCloseable {
@@ -75,14 +74,14 @@ final class LaunchedNode implements AutoCloseable {
     /** The body of its next message of this type. On a busy machine a node repeats calls: those are skipped. */
     JsonNode next(String type) throws IOException {
         JsonNode body = next();
-        while (!body.get("type").textValue().equals(type) || answered.contains(withoutId(body))) {
+        while (!body.get("type").stringValue().equals(type) || answered.contains(withoutId(body))) {
             body = next();
         }
         return body;
     }
 
     private static JsonNode withoutId(JsonNode body) {
-        return body.<ObjectNode>deepCopy().without("msg_id");
+        return body.asObject().deepCopy().without("msg_id");
     }
 
     void closeStdin() throws IOException {

@@ -6,7 +6,6 @@ import static gcounter.node.launcher.LaunchedNode.command;
 import static gcounter.node.launcher.LaunchedNode.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests how a node's process ends: its last replies, its exit status, and its last line on stderr. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -36,7 +36,7 @@ class NodeEndIT {
         try (LaunchedNode node = launch()) {
             node.send(INIT, ADD);
             node.closeStdin();
-            assertThat(node.next().get("type").textValue()).isEqualTo("init_ok");
+            assertThat(node.next().get("type").stringValue()).isEqualTo("init_ok");
             assertThat(node.next("error").get("in_reply_to").intValue()).as("nobody can confirm it").isEqualTo(2);
             assertThat(node.stdout()).as("the error is the last message").isEmpty();
             assertThat(Await.exit(node.process)).isZero();

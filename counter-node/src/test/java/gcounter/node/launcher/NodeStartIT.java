@@ -6,7 +6,6 @@ import static gcounter.node.launcher.LaunchedNode.command;
 import static gcounter.node.launcher.LaunchedNode.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the start of a node's process: its rehearsal, and the classes that it loads. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -32,10 +32,10 @@ class NodeStartIT {
     void showsNothingOfItsRehearsal() throws Exception {
         try (LaunchedNode node = logClasses("", "--stats", "1", "--rehearsal", "60000")) {
             node.send(INIT);
-            assertThat(node.next().get("type").textValue()).isEqualTo("init_ok");
+            assertThat(node.next().get("type").stringValue()).isEqualTo("init_ok");
             assertThat(classes()).as("the flood of the script").contains("gcounter.node.wire.ShapeScanner ");
             JsonNode claim = node.next();
-            assertThat(claim.get("key").textValue()).isEqualTo("g-counter/n0");
+            assertThat(claim.get("key").stringValue()).isEqualTo("g-counter/n0");
             node.answer(claim, "\"type\":\"cas_ok\"");
             node.send(READ);
             assertThat(node.next("read_ok").get("value").intValue()).isZero();

@@ -2,9 +2,6 @@ package gcounter.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.NodeRig;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.wire.Client;
@@ -14,6 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A node that gets its turns only when it asks for them, and a store that loses nothing but fails every CAS. */
 class BackoffTest {
@@ -40,7 +40,7 @@ class BackoffTest {
     }
 
     private ObjectNode failEachCas(StaleStore store, JsonNode call) {
-        if (!call.get("type").textValue().equals("cas")) {
+        if (!call.get("type").stringValue().equals("cas")) {
             return store.handle("n0", call);
         }
         long now = lone.clock.getAsLong();

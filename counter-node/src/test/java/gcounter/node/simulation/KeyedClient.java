@@ -1,9 +1,9 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.wire.Client;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A client that repeats an add with the same key, at any node, until one acknowledges it. Some repeats come before the
@@ -71,7 +71,7 @@ final class KeyedClient implements SimulatedCluster.Receiver {
             throw simulation.violation("second", name + " got " + body);
         } else if (simulation.agenda.getAsLong() - attempt.readAt > SimulatedCluster.CLIENT_TIMEOUT) {
             throw simulation.violation("late", name + " got " + body);
-        } else if (body.get("type").textValue().equals("add_ok")) {
+        } else if (body.get("type").stringValue().equals("add_ok")) {
             simulation.keys.onAcknowledged(attempt.node, attempt.key, attempt.delta);
             if (attempt.key.equals(key) && !acknowledged) {
                 onAcknowledged();

@@ -1,9 +1,9 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Follows requests and replies. The deltas are powers of four, so a value shows which adds it includes, and how often.
@@ -59,7 +59,7 @@ final class Ledger {
 
     void onReply(PausableProcess process, JsonNode body) {
         long id = body.get("in_reply_to").longValue();
-        switch (body.get("type").textValue()) {
+        switch (body.get("type").stringValue()) {
             case "add_ok" -> confirm(process, deltas.get(id));
             case "read_ok" -> onValue(process, body.get("value").longValue(), floors.remove(id));
             default -> { /* an error promises nothing */ }

@@ -1,7 +1,5 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
@@ -13,6 +11,8 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One node, its store, and a network between them that delays and loses messages. Clients send requests at random
@@ -130,9 +130,9 @@ final class LoneNode {
     private void turn() {
         for (JsonNode message : node.turn()) {
             JsonNode body = message.get("body");
-            if (message.get("dest").textValue().equals("seq-kv")) {
+            if (message.get("dest").stringValue().equals("seq-kv")) {
                 call(body);
-            } else if (waiting.containsKey(body.path("in_reply_to").longValue())) {
+            } else if (waiting.containsKey(body.path("in_reply_to").longValue(0))) {
                 reply(body);
             }
         }
@@ -151,7 +151,7 @@ final class LoneNode {
 
     private void reply(JsonNode body) {
         long took = clock.getAsLong() - waiting.remove(body.get("in_reply_to").longValue());
-        switch (body.get("type").textValue()) {
+        switch (body.get("type").stringValue()) {
             case "add_ok" -> latencies.add(took);
             case "error" -> errors.merge(body.get("code").intValue(), 1, Integer::sum);
             default -> { }

@@ -2,15 +2,15 @@ package gcounter.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.testkit.TestSize;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Whatever the store does for minutes, a node holds no more than its bounds and writes nothing to stderr. It is back

@@ -1,7 +1,5 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.simulation.SimulatedCluster.Violation;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Several processes of node n0 that pause and resume in any order, beside a peer n1. The network forgets no CAS: an
@@ -164,7 +164,7 @@ final class OverlappingProcesses {
             mayDeleteASlot = false;
             store.forget(slot);
             history.keySet().removeIf(held -> held.slot.equals(slot));
-            everyCas.removeIf(cas -> cas.body.get("key").textValue().equals(slot));
+            everyCas.removeIf(cas -> cas.body.get("key").stringValue().equals(slot));
         }
     }
 
@@ -243,7 +243,7 @@ final class OverlappingProcesses {
             running.pass(ROUND_TRIP_MILLIS / 2);
         }
         if (random.nextBoolean()) {
-            running.calls.removeIf(call -> call.path("key").asText().equals(MAIN_SLOT));
+            running.calls.removeIf(call -> call.path("key").asString().equals(MAIN_SLOT));
         }
         faultyRoundTrip();
     }
@@ -283,8 +283,8 @@ final class OverlappingProcesses {
     private void deliverGossip() {
         if (!gossip.isEmpty()) {
             JsonNode message = anyOf(gossip);
-            PausableProcess receiver = message.get("dest").textValue().equals(peer.node) ? peer : running;
-            receiver.receive(message.get("src").textValue(), message.get("body").toString());
+            PausableProcess receiver = message.get("dest").stringValue().equals(peer.node) ? peer : running;
+            receiver.receive(message.get("src").stringValue(), message.get("body").toString());
         }
     }
 
@@ -303,7 +303,7 @@ final class OverlappingProcesses {
                 loseOrDelay(process, call);
                 continue;
             }
-            String slot = call.path("key").asText();
+            String slot = call.path("key").asString();
             PausableProcess ownerBefore = owners.get(slot);
             String answer = execute(process, call);
             boolean hasClaimed = process.equals(owners.get(slot)) && !process.equals(ownerBefore);
@@ -323,8 +323,8 @@ final class OverlappingProcesses {
 
     /** Whether a process has just confirmed its main slot, and is about to take an extra slot from its predecessor. */
     private static boolean isTakeOverDue(PausableProcess process, JsonNode answered) {
-        return process.isReady() && answered.get("type").textValue().equals("read")
-                && process.calls.stream().anyMatch(call -> call.at("/from/owner").asText().equals("earlier"));
+        return process.isReady() && answered.get("type").stringValue().equals("read")
+                && process.calls.stream().anyMatch(call -> call.at("/from/owner").asString().equals("earlier"));
     }
 
     private void loseOrDelay(PausableProcess process, JsonNode call) {
@@ -357,17 +357,17 @@ final class OverlappingProcesses {
     }
 
     private boolean fits(JsonNode cas) {
-        JsonNode held = store.snapshot().get(cas.get("key").textValue());
+        JsonNode held = store.snapshot().get(cas.get("key").stringValue());
         return held == null ? cas.has("create_if_not_exists") : held.equals(cas.get("from"));
     }
 
     /** Returns the body of the answer. */
     private String execute(PausableProcess sender, JsonNode call) {
-        boolean exists = store.snapshot().containsKey(call.path("key").asText());
+        boolean exists = store.snapshot().containsKey(call.path("key").asString());
         JsonNode answer = store.handle(sender.name, call);
-        if (answer.get("type").textValue().equals("cas_ok")) {
-            boolean isNewClaim = !exists && call.at("/to/total").longValue() == 0;
-            onWritten(sender, new Held(call.get("key").textValue(), call.get("to")), isNewClaim);
+        if (answer.get("type").stringValue().equals("cas_ok")) {
+            boolean isNewClaim = !exists && call.at("/to/total").longValue(0) == 0;
+            onWritten(sender, new Held(call.get("key").stringValue(), call.get("to")), isNewClaim);
         }
         return answer.toString();
     }
@@ -392,7 +392,7 @@ final class OverlappingProcesses {
 
     private void onMessage(PausableProcess sender, JsonNode message) {
         JsonNode body = message.get("body");
-        switch (body.get("type").textValue()) {
+        switch (body.get("type").stringValue()) {
             case "gossip" -> gossip.add(message);
             case "read", "read_all", "write" -> sender.calls.add(body);
             case "cas" -> {

@@ -1,6 +1,5 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.Extension;
@@ -11,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** A process of n0 or n1 with a clock of its own. It is paused as long as nobody calls it. */
 final class PausableProcess {

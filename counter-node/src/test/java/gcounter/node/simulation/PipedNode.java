@@ -1,8 +1,5 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.node.flusher.DutyCycle;
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
@@ -20,6 +17,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * One node with the sizes that ship, between two pipes. Requests come in bursts, stdout is a {@link SlowPipe}, and the
@@ -207,7 +207,7 @@ final class PipedNode {
     private static JsonNode bodyOf(String line) {
         try {
             return JSON.readTree(line).get("body");
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new AssertionError(line, e);
         }
     }

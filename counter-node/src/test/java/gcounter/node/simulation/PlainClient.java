@@ -1,8 +1,8 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** A synchronous client of one node. It sends one request at a time and waits for five seconds. */
 final class PlainClient implements SimulatedCluster.Receiver {
@@ -83,7 +83,7 @@ final class PlainClient implements SimulatedCluster.Receiver {
         if (!waiting || id != messageId) {
             return; // the client had given up while the process was stopped
         }
-        String type = body.get("type").textValue();
+        String type = body.get("type").stringValue();
         if (type.equals("add_ok")) {
             waiting = false;
             node.acknowledge(delta);

@@ -1,6 +1,5 @@
 package gcounter.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.FlusherSettings;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A cluster on a fake clock, whose requests and faults a test chooses. A node gets a turn only for a message, or when
@@ -101,7 +101,7 @@ final class ScriptedCluster {
     /** The type of the request's reply; null while there is none. */
     String reply(long request) {
         JsonNode body = replies.get(request);
-        return body == null ? null : body.get("type").textValue();
+        return body == null ? null : body.get("type").stringValue();
     }
 
     /** The lowest value among the running nodes. Looking gives no node a turn. */
@@ -166,7 +166,7 @@ final class ScriptedCluster {
     }
 
     private void turn(int node) {
-        nodes[node].turn().forEach(message -> route(node, message.get("dest").textValue(), message.get("body")));
+        nodes[node].turn().forEach(message -> route(node, message.get("dest").stringValue(), message.get("body")));
         long turn = ++turns[node];
         agenda.in(Math.max(0.001, nodes[node].untilNextTurn() / (double) Agenda.MILLI), () -> {
             if (nodes[node] != null && turns[node] == turn) {
@@ -184,7 +184,7 @@ final class ScriptedCluster {
             send(from, STORE, () -> execute(from, body));
         } else {
             replies.put(body.get("in_reply_to").longValue(), body);
-            if (body.get("type").textValue().equals("add_ok")) {
+            if (body.get("type").stringValue().equals("add_ok")) {
                 acknowledged.add(new Add(from, nodes[from], total(nodes[from], from), agenda.getAsLong()));
             }
         }

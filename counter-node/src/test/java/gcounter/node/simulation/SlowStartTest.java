@@ -2,7 +2,6 @@ package gcounter.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.node.NodeRig;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Many nodes start at once, with a store that takes long for each message. */
 class SlowStartTest {
@@ -48,7 +48,7 @@ class SlowStartTest {
     }
 
     private void turn(int node) {
-        nodes.get(node).turn().stream().filter(message -> message.get("dest").textValue().equals("seq-kv"))
+        nodes.get(node).turn().stream().filter(message -> message.get("dest").stringValue().equals("seq-kv"))
                 .forEach(message -> call(node, message.get("body")));
         long wait = Math.min(nodes.get(node).untilNextTurn(), Agenda.SECOND);
         agenda.in(Math.max(1, wait / (double) Agenda.MILLI), () -> turn(node));

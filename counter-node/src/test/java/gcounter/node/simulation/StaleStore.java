@@ -2,9 +2,6 @@ package gcounter.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.safeguard.Safeguard;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +10,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * seq-kv as in Maelstrom. It keeps the last 32 states. An operation that changes nothing may be answered from any state
@@ -101,7 +101,7 @@ final class StaleStore {
     }
 
     private static long totalOf(JsonNode slot) {
-        return slot.path("total").asLong(slot.path("atLeast").longValue());
+        return slot.path("total").asLong(slot.path("atLeast").longValue(0));
     }
 
     /** Whether an extra slot of the node holds more than its main slot. The main slot has to exist. */
@@ -118,7 +118,7 @@ final class StaleStore {
     /** Whether the node has committed adds to its first extra slot. A claim alone leaves a total of 0. */
     boolean hasUsedExtraSlot(String node) {
         JsonNode slot = snapshot().get("g-counter/" + node + "/1");
-        return slot != null && slot.path("total").longValue() > 0;
+        return slot != null && slot.path("total").longValue(0) > 0;
     }
 
     /** Loses a key, which no store should do. */
@@ -142,10 +142,10 @@ final class StaleStore {
     }
 
     private ObjectNode apply(Map<String, JsonNode> state, JsonNode body, int index) {
-        String key = body.path("key").textValue();
+        String key = body.path("key").stringValue(null);
         JsonNode value = state.get(key);
         ObjectNode reply = JSON.createObjectNode();
-        return switch (body.get("type").textValue()) {
+        return switch (body.get("type").stringValue()) {
             case "read_all" -> {
                 assertThat(kept).as("states that a store with read_all shows").isEqualTo(NEWEST);
                 yield reply.put("type", "read_all_ok").set("value", JSON.valueToTree(state));
@@ -156,7 +156,7 @@ final class StaleStore {
                 yield reply.put("type", "write_ok");
             }
             case "cas" -> {
-                if (value == null && !body.path("create_if_not_exists").booleanValue()) {
+                if (value == null && !body.path("create_if_not_exists").booleanValue(false)) {
                     yield error(reply, 20);
                 }
                 if (value != null && !value.equals(body.get("from"))) {
@@ -176,7 +176,7 @@ final class StaleStore {
     @Safeguard("the store compares keys")
     private ObjectNode known(JsonNode keys, int index) {
         ObjectNode result = JSON.createObjectNode();
-        keys.fieldNames().forEachRemaining(key -> {
+        keys.propertyNames().forEach(key -> {
             Known entry = known.get(key);
             if (entry != null && entry.since <= index && clock.getAsLong() < entry.until) {
                 result.set(key, entry.delta);
@@ -186,7 +186,7 @@ final class StaleStore {
     }
 
     private static boolean bringsKeys(ObjectNode reply, JsonNode body) {
-        return body.has("keys") && reply.get("type").textValue().equals("cas_ok");
+        return body.has("keys") && reply.get("type").stringValue().equals("cas_ok");
     }
 
     private void learn(String client, JsonNode keys, int index) {

@@ -2,11 +2,11 @@ package gcounter.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The simulation's store, message by message. */
 class StaleStoreTest {
@@ -14,7 +14,7 @@ class StaleStoreTest {
 
     @Test
     void countsAKeyOnceThatTwoNodesCommit() throws IOException {
-        assertThat(commitKey("n0").get("type").textValue()).isEqualTo("cas_ok");
+        assertThat(commitKey("n0").get("type").stringValue()).isEqualTo("cas_ok");
         JsonNode refusal = commitKey("n1");
         assertThat(store.total("n0") + store.total("n1")).isEqualTo(3);
         assertThat(refusal.get("code").intValue()).isEqualTo(1000);

@@ -2,11 +2,6 @@ package gcounter.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +9,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 class RequestScannerTest {
     private static final ObjectMapper JACKSON =
@@ -82,12 +82,13 @@ class RequestScannerTest {
             JsonNode message;
             try {
                 message = JACKSON.readTree(line.getBytes(StandardCharsets.ISO_8859_1));
-            } catch (IOException e) {
+            } catch (JacksonException e) {
                 throw new AssertionError("seed " + seed + ": only the scanner accepts " + line, e);
             }
             JsonNode body = message.get("body");
-            assertThat(scanner.source().name()).as("seed %d: %s", seed, line).isEqualTo(message.get("src").textValue());
-            assertThat(body.get("type").textValue()).as("seed %d: %s", seed, line)
+            assertThat(scanner.source().name()).as("seed %d: %s", seed, line)
+                    .isEqualTo(message.get("src").stringValue());
+            assertThat(body.get("type").stringValue()).as("seed %d: %s", seed, line)
                     .isEqualTo(scanner.type().name().toLowerCase(Locale.ROOT));
             switch (scanner.type()) {
                 case ADD -> {

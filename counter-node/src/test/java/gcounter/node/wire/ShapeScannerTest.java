@@ -2,8 +2,6 @@ package gcounter.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Holds the shapes to Jackson's reading. In a template, # stands for a number and $ for a text. */
 class ShapeScannerTest implements RequestSink {
@@ -120,8 +120,8 @@ class ShapeScannerTest implements RequestSink {
     private static String jacksonsReading(String line) throws IOException {
         JsonNode message = JACKSON.readTree(bytes(line));
         JsonNode body = message.get("body");
-        String type = body.get("type").textValue();
-        String request = type + " " + message.get("src").textValue() + " " + body.get("msg_id");
+        String type = body.get("type").stringValue();
+        String request = type + " " + message.get("src").stringValue() + " " + body.get("msg_id");
         return type.equals("add") ? request + " " + body.get("delta") : request;
     }
 

@@ -3,8 +3,6 @@ package gcounter.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.ThreadMXBean;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class StreamOutboxTest {
     private final CountingStream stream = new CountingStream();
@@ -34,15 +34,15 @@ class StreamOutboxTest {
         JsonNode[] messages = messages();
         assertThat(messages).hasSize(6);
         for (int i = 0; i < 5; i++) {
-            assertThat(messages[i].get("dest").textValue()).isEqualTo("c\u00fc\\1");
-            assertThat(messages[i].get("src").textValue()).isEqualTo(i == 4 ? "other" : "n\"0");
+            assertThat(messages[i].get("dest").stringValue()).isEqualTo("c\u00fc\\1");
+            assertThat(messages[i].get("src").stringValue()).isEqualTo(i == 4 ? "other" : "n\"0");
         }
         assertThat(messages[0].get("body").toString()).isEqualTo("{\"in_reply_to\":1,\"type\":\"init_ok\"}");
         assertThat(messages[1].get("body").toString())
                 .isEqualTo("{\"in_reply_to\":9223372036854775807,\"type\":\"add_ok\"}");
         assertThat(messages[2].get("body").toString())
                 .isEqualTo("{\"in_reply_to\":-3,\"type\":\"read_ok\",\"value\":0}");
-        assertThat(messages[3].get("body").get("text").textValue()).isEqualTo("no \"good\"\n");
+        assertThat(messages[3].get("body").get("text").stringValue()).isEqualTo("no \"good\"\n");
         assertThat(messages[3].get("body").get("code").intValue()).isEqualTo(12);
         assertThat(messages[5].toString())
                 .isEqualTo("{\"src\":\"other\",\"dest\":\"seq-kv\",\"body\":{\"type\":\"read\",\"key\":\"k\"}}");

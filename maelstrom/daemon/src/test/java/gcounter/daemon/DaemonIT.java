@@ -3,7 +3,6 @@ package gcounter.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.HttpRules;
@@ -14,6 +13,7 @@ import gcounter.services.kv.Backend;
 import gcounter.services.kv.ImmediateBackend;
 import gcounter.services.message.Message;
 import gcounter.testkit.Await;
+import gcounter.testkit.BadJson;
 import gcounter.testkit.TestSize;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
@@ -37,6 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Daemons on loopback with a store in memory, and clients on lines that behave well and badly. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -60,8 +61,8 @@ class DaemonIT {
     void clientsAddAndRead() throws Exception {
         daemons.start("n0");
         try (Talker one = talker(); Talker two = talker()) {
-            assertThat(one.add("me", 3).path("type").asText()).isEqualTo("add_ok");
-            assertThat(two.add("me", 4).path("type").asText()).as("the same name elsewhere").isEqualTo("add_ok");
+            assertThat(one.add("me", 3).path("type").asString()).isEqualTo("add_ok");
+            assertThat(two.add("me", 4).path("type").asString()).as("the same name elsewhere").isEqualTo("add_ok");
             assertThat(one.read("somebody 'else' with ü")).isEqualTo(7);
             assertThat(one.ask("me", "{\"type\":\"add\",\"delta\":-1").path("code").asInt()).isEqualTo(12);
             assertThat(one.ask("me", "{\"type\":\"init\"").path("code").asInt()).isEqualTo(10);
@@ -145,10 +146,32 @@ class DaemonIT {
                 } catch (SocketException e) {
                     // Sent away while it was still talking.
                 }
-                assertThat(good.add("good", 1).path("type").asText()).as("-Dgarbage.seed=" + seed)
+                assertThat(good.add("good", 1).path("type").asString()).as("-Dgarbage.seed=" + seed)
                         .isEqualTo("add_ok");
             }
             assertThat(good.read("good")).as("-Dgarbage.seed=" + seed).isEqualTo(lines);
+        }
+    }
+
+    /** An exception would close the connection without a word. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"add\",\"msg_id\":1,\"delta\":1,\"key\":\"k\"}}",
+        "{\"src\":\"c1\",\"body\":{\"type\":\"read\",\"msg_id\":1,\"fresh\":true}}",
+        "{\"src\":\"n1\",\"store\":\"\",\"store_id\":\"\",\"body\":{\"type\":\"ping\",\"cluster\":\"gcounter\"}}",
+        "{\"src\":\"n1\",\"store\":\"\",\"store_id\":\"\",\"body\":{\"type\":\"gossip\",\"totals\":{\"n1\":1}}}"})
+    void anyFieldMayHaveAnyValue(String message) throws Exception {
+        try (Daemons pair = new Daemons(2).clients(1000)) {
+            pair.start("n0");
+            for (String line : BadJson.all(message)) {
+                try (Talker bad = new Talker(pair.address("n0"), "n0")) {
+                    bad.send(line + "\n" + READ);
+                    assertThat(bad.line()).as(line).startsWith("{\"src\":");
+                }
+            }
+            try (Talker good = new Talker(pair.address("n0"), "n0")) {
+                assertThat(good.add("good", 1).path("type").asString()).isEqualTo("add_ok");
+            }
         }
     }
 
@@ -186,7 +209,7 @@ class DaemonIT {
             bad.send(ADD + ADD + "\n");
             assertThat(bad.line()).contains("\"code\":12", "a newline (\\\\n) is missing");
             assertThat(bad.line()).isNull();
-            assertThat(good.add("me", 5).path("type").asText()).isEqualTo("add_ok");
+            assertThat(good.add("me", 5).path("type").asString()).isEqualTo("add_ok");
             assertThat(good.read("me")).isEqualTo(5);
         }
     }
@@ -235,7 +258,7 @@ class DaemonIT {
             });
             asking.start();
             for (int i = 0; i < 300; i++) {
-                assertThat(good.add("good", 1).path("type").asText()).isEqualTo("add_ok");
+                assertThat(good.add("good", 1).path("type").asString()).isEqualTo("add_ok");
             }
             assertThat(good.read("good")).isEqualTo(300);
             notReading.close();
@@ -302,7 +325,7 @@ class DaemonIT {
         try (Talker talker = talker()) {
             JsonNode reply = talker.ask("me", "{\"type\":" + fields);
             assertThat(reply.path("code").asInt()).isEqualTo(12);
-            assertThat(reply.path("text").asText()).contains(named);
+            assertThat(reply.path("text").asString()).contains(named);
             assertThat(talker.read("me")).isZero();
         }
     }

@@ -125,7 +125,7 @@ class DaemonTlsIT {
             socket.getOutputStream().write(new byte[] {0x16, 0x03, 0x01, 0x02, 0x00, 0x01});
         }
         try (Talker friend = talker(authority.issue("client").client().build())) {
-            assertThat(friend.add("friend", 5).path("type").asText()).isEqualTo("add_ok");
+            assertThat(friend.add("friend", 5).path("type").asString()).isEqualTo("add_ok");
         }
     }
 

@@ -48,7 +48,7 @@ class DepartedNodesIT {
         try (EtcdMembers members = new EtcdMembers(1, directory)) {
             Daemon before = start("n0", members);
             try (Talker talker = talker(before, "n0")) {
-                assertThat(talker.add("me", 7).path("type").asText()).isEqualTo("add_ok");
+                assertThat(talker.add("me", 7).path("type").asString()).isEqualTo("add_ok");
             }
             before.stop();
             Daemon after = start("web1", members);

@@ -2,7 +2,6 @@ package gcounter.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A real etcd ends a daemon's term, as it does after a long pause. */
 @Thorough
@@ -30,12 +30,12 @@ class LapseIT {
             daemons.store(waker -> new EtcdStore(etcd, waker, (kind, line) -> daemons.told.add(line))).start("n0");
             Daemons.awaitReady(daemons.http("n0"));
             try (Talker older = new Talker(daemons.address("n0"), "n0")) {
-                assertThat(add(older, 1).path("type").asText()).isEqualTo("add_ok");
+                assertThat(add(older, 1).path("type").asString()).isEqualTo("add_ok");
 
                 endTerm(members);
-                assertThat(add(older, 10).path("type").asText()).isEqualTo("error");
+                assertThat(add(older, 10).path("type").asString()).isEqualTo("error");
                 Await.value("the lapse", daemons.told::toString, log -> log.contains("paused or cut off"));
-                assertThat(older.add("me", 100).path("type").asText()).as("without a key").isEqualTo("add_ok");
+                assertThat(older.add("me", 100).path("type").asString()).as("without a key").isEqualTo("add_ok");
                 Await.value("the next term", () -> Fixtures.metric(daemons.http("n0"), "ready"), ready -> ready == 1);
 
                 assertThat(older.read("me")).isEqualTo(101);
@@ -43,7 +43,7 @@ class LapseIT {
                 assertThat(older.line()).as("the end of the connection").isNull();
             }
             try (Talker newer = new Talker(daemons.address("n0"), "n0")) {
-                assertThat(add(newer, 1000).path("type").asText()).isEqualTo("add_ok");
+                assertThat(add(newer, 1000).path("type").asString()).isEqualTo("add_ok");
                 assertThat(newer.read("me")).isEqualTo(1101);
             }
         }

@@ -1,7 +1,5 @@
 package gcounter.daemon;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
 import gcounter.testkit.Await;
 import java.io.BufferedReader;
@@ -11,6 +9,8 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A client of the simplest kind: it asks, and waits for the answer. */
 public final class Talker implements Closeable {
@@ -47,7 +47,7 @@ public final class Talker implements Closeable {
         long id = IDS.incrementAndGet();
         send("{\"src\":\"" + src + "\",\"dest\":\"" + node + "\",\"body\":" + openBody + ",\"msg_id\":" + id + "}}\n");
         JsonNode reply = JSON.readTree(line());
-        if (!reply.path("dest").asText().equals(src) || reply.path("body").path("in_reply_to").asLong() != id) {
+        if (!reply.path("dest").asString().equals(src) || reply.path("body").path("in_reply_to").asLong() != id) {
             throw new IOException("an answer for somebody else: " + reply);
         }
         return reply.path("body");
@@ -64,7 +64,7 @@ public final class Talker implements Closeable {
 
     public long read(String src) throws IOException {
         JsonNode body = ask(src, "{\"type\":\"read\"");
-        if (!body.path("type").asText().equals("read_ok")) {
+        if (!body.path("type").asString().equals("read_ok")) {
             throw new IOException("no value: " + body);
         }
         return body.path("value").asLong();

@@ -163,7 +163,7 @@ class WorstClientsIT {
                 disconnect();
                 Await.until("the release of the clients' memory", this::hasReleased, daemon::log);
                 if (hasStore) {
-                    assertThat(good.add("good", 1).path("type").asText()).isEqualTo("add_ok");
+                    assertThat(good.add("good", 1).path("type").asString()).isEqualTo("add_ok");
                     assertThat(good.read("good")).isEqualTo(1);
                 }
             } catch (IOException | RuntimeException e) {

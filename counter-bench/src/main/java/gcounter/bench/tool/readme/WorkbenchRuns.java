@@ -1,7 +1,5 @@
 package gcounter.bench.tool.readme;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.results.Results;
@@ -12,6 +10,7 @@ import gcounter.lab.program.LoggedProcess;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
+import gcounter.services.json.Json;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Measures tests of the workbench and a load on the daemon, and stores the figures in JMH's format. Main thread. */
 public final class WorkbenchRuns {
@@ -49,7 +49,6 @@ public final class WorkbenchRuns {
     private static final String LOADS = "daemon-load";
     private static final double NANOS_PER_MICRO = 1000;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path home;
     private final Path directory;
@@ -117,7 +116,7 @@ public final class WorkbenchRuns {
     private Score test(String flags) throws IOException, InterruptedException {
         String node = home.resolve(NODE).toString();
         workbench(List.of("test", "-w", "g-counter", "--bin", node), flags, TESTS);
-        JsonNode results = JSON.readTree(directory.resolve("store/latest/results.json").toFile());
+        JsonNode results = Json.MAPPER.readTree(Files.readAllBytes(directory.resolve("store/latest/results.json")));
         return score(TEST, flags, results, "messages", number(results, "/net/servers/msgs-per-op"));
     }
 
@@ -146,7 +145,7 @@ public final class WorkbenchRuns {
         try {
             String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, LOADS);
             String json = output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2);
-            JsonNode results = JSON.readTree(json);
+            JsonNode results = Json.MAPPER.readTree(json);
             double cpu = daemon.handle().info().totalCpuDuration()
                     .map(time -> time.toNanos() / NANOS_PER_MICRO).orElse(Double.NaN);
             return score(LOAD, LOAD_FLAGS, results, AuxCounter.CPU, cpu / number(results, "/stats/ok-count"));
@@ -172,7 +171,7 @@ public final class WorkbenchRuns {
 
     /** Reads a figure of the workbench's {@code results.json}, whose keys stay the same in all releases. */
     private static double number(JsonNode results, String pointer) {
-        return results.requiredAt(pointer).asDouble();
+        return results.requiredAt(pointer).asDouble(Double.NaN);
     }
 
     private Results write(List<Score> scores, String name, String command, InheritedVariables variables)

@@ -1,8 +1,5 @@
 package gcounter.bench.tool.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.comparison.Comparison;
 import gcounter.lab.comparison.Finding;
@@ -12,6 +9,7 @@ import gcounter.lab.measurement.Measurement;
 import gcounter.lab.stats.ForkValues;
 import gcounter.lab.stats.Ratio;
 import gcounter.lab.stats.Samples;
+import gcounter.services.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,7 +18,6 @@ import java.util.Map;
 final class JsonRenderer {
     /** Grows when a field changes its meaning or goes away. */
     private static final int FORMAT = 1;
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private record Document(int format, String verdict, Double threshold, List<Row> comparisons,
             List<String> remarks) {}
@@ -37,11 +34,11 @@ final class JsonRenderer {
 
     private JsonRenderer() {}
 
-    static String render(Findings findings) throws JsonProcessingException {
+    static String render(Findings findings) {
         Double threshold = finite(findings.gate().threshold().orElse(Double.NaN));
         List<Row> rows = findings.largestFirst().stream().map(JsonRenderer::row).toList();
         Document document = new Document(FORMAT, word(findings.outcome()), threshold, rows, findings.remarks());
-        return JSON.writeValueAsString(document) + "\n";
+        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
     }
 
     /** The parameters are those of the case. Method and threads are the variant's, because the axis may be either. */

@@ -1,6 +1,5 @@
 package gcounter.bench.tool.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import gcounter.bench.tool.catalog.AuxCounter;
@@ -8,12 +7,14 @@ import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.Secrets;
+import gcounter.node.wire.JsonText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the conditions of a JMH result: JVM, JDK, options, iterations and processors. They have the names of JMH's
@@ -51,9 +52,9 @@ public final class JmhConditions {
         });
         if (key.description().isWholeNode() && entry.has(ITERATIONS) && iterations > 0) {
             // JMH counts the iterations of all nodes in the fork.
-            int nodes = Math.max(1, entry.get(ITERATIONS).asInt() / iterations);
+            int nodes = Math.max(1, entry.get(ITERATIONS).asInt(0) / iterations);
             values.put(ITERATIONS, Integer.toString(iterations));
-            values.put(WARM_UPS, Integer.toString(entry.path(WARM_UPS).asInt() / nodes));
+            values.put(WARM_UPS, Integer.toString(entry.path(WARM_UPS).asInt(0) / nodes));
             boolean couldPin = !Pinning.IMPOSSIBLE.equals(values.remove(Pinning.FIELD));
             if (!key.params().containsKey("cores")) {
                 values.put(NODES, nodes > 1 ? "several" : "one");
@@ -68,10 +69,10 @@ public final class JmhConditions {
      * {@code jvm} has no path, all options are typed.
      */
     private static Map<String, String> masked(JsonNode entry) {
-        if (!entry.has(JVM_OPTIONS) || entry.path("jvm").asText().equals("java")) {
+        if (!entry.has(JVM_OPTIONS) || entry.path("jvm").asString("").equals("java")) {
             return Map.of();
         }
-        Stream<String> options = entry.get(JVM_OPTIONS).valueStream().map(JsonNode::asText).map(Secrets::maskWord);
+        Stream<String> options = entry.get(JVM_OPTIONS).valueStream().map(JmhConditions::text).map(Secrets::maskWord);
         return Map.of(JVM_OPTIONS, options.collect(Collectors.joining(" ", "[", "]")));
     }
 
@@ -114,9 +115,9 @@ public final class JmhConditions {
 
     private static String text(JsonNode value) {
         if (value.isArray()) {
-            return value.valueStream().map(JsonNode::asText).collect(Collectors.joining(" ", "[", "]"));
+            return value.valueStream().map(JmhConditions::text).collect(Collectors.joining(" ", "[", "]"));
         }
-        return value.isObject() ? value.toString() : value.asText();
+        return value.isString() ? value.stringValue() : JsonText.of(value);
     }
 
     /** Returns the JVM with its options and JMH's version, as far as the file has them. */

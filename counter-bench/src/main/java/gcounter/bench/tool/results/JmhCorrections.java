@@ -1,8 +1,5 @@
 package gcounter.bench.tool.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.catalog.AuxCounter;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.catalog.ResultKey;
@@ -16,6 +13,9 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.util.Statistics;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Rewrites the entries that our own runs store, so that other tools show the figures of our report. Stateless. */
 public final class JmhCorrections {
@@ -26,12 +26,12 @@ public final class JmhCorrections {
     private JmhCorrections() {}
 
     /** Returns the key of an entry. */
-    public static ResultKey key(JsonNode entry) throws IOException {
+    public static ResultKey key(JsonNode entry) {
         return JmhEntry.parse(entry).key();
     }
 
     /** Brings the summaries in an entry up to date, after forks were appended to its raw data. */
-    public static void summarize(ObjectNode entry) throws IOException {
+    public static void summarize(ObjectNode entry) {
         JmhEntry parsed = JmhEntry.parse(entry);
         Statistics primary = parsed.primaryMetric().statistics();
         putPercentiles(entry.withObjectProperty("primaryMetric"), primary);
@@ -67,7 +67,7 @@ public final class JmhCorrections {
     }
 
     /** JMH gives all iterations of a counter one weight, and its score means nothing for a node at a fixed pace. */
-    public static void correctScores(ObjectNode entry) throws IOException {
+    public static void correctScores(ObjectNode entry) {
         Score score = JmhEntry.read(entry);
         Description description = score.key().description();
         for (AuxCounter counter : description.counters()) {
@@ -97,14 +97,14 @@ public final class JmhCorrections {
     }
 
     private static void convert(ObjectNode metric, AuxCounter counter) {
-        DoubleUnaryOperator conversion = JmhFigures.conversion(counter, metric.path("scoreUnit").asText());
+        DoubleUnaryOperator conversion = JmhFigures.conversion(counter, metric.path("scoreUnit").asString(""));
         for (JsonNode fork : metric.path("rawData")) {
             for (int i = 0; i < fork.size(); i++) {
-                ((ArrayNode) fork).set(i, conversion.applyAsDouble(fork.get(i).asDouble()));
+                ((ArrayNode) fork).set(i, conversion.applyAsDouble(fork.get(i).asDouble(Double.NaN)));
             }
         }
         metric.path("scorePercentiles").properties().forEach(rank ->
-                rank.setValue(metric.numberNode(conversion.applyAsDouble(rank.getValue().asDouble()))));
+                rank.setValue(metric.numberNode(conversion.applyAsDouble(rank.getValue().asDouble(Double.NaN)))));
         metric.put("scoreUnit", counter.unit());
     }
 

@@ -1,15 +1,14 @@
 package gcounter.bench.tool.results;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.stats.ForkValues;
+import gcounter.services.json.Json;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One entry of JMH's JSON. Immutable.
@@ -21,8 +20,6 @@ import java.util.Objects;
 @JsonIgnoreProperties(ignoreUnknown = true)
 record JmhEntry(String benchmark, String mode, String measuredMode, int threads, Map<String, String> params,
         int forks, String rounds, JmhMetric primaryMetric, Map<String, JmhMetric> secondaryMetrics) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     JmhEntry {
         params = Objects.requireNonNullElse(params, Map.of());
         rounds = Objects.requireNonNullElse(rounds, "");
@@ -30,15 +27,15 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
     }
 
     /** @throws IllegalArgumentException if a required field is missing */
-    static JmhEntry parse(JsonNode json) throws JsonProcessingException {
-        JmhEntry entry = JSON.treeToValue(json, JmhEntry.class);
+    static JmhEntry parse(JsonNode json) {
+        JmhEntry entry = Json.MAPPER.treeToValue(json, JmhEntry.class);
         if (entry == null || entry.benchmark == null || entry.mode == null || entry.primaryMetric == null) {
             throw new IllegalArgumentException("lacks its benchmark, mode or primaryMetric");
         }
         return entry;
     }
 
-    static Score read(JsonNode json) throws JsonProcessingException {
+    static Score read(JsonNode json) {
         JmhEntry entry = parse(json);
         ResultKey key = entry.key();
         JmhMetric primary = entry.primaryMetric;

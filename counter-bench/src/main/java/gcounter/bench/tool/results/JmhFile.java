@@ -1,17 +1,11 @@
 package gcounter.bench.tool.results;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.run.AtomicFile;
+import gcounter.services.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes JMH's JSON: an array of entries, or several arrays that {@code cat} has joined. Entries with the
@@ -31,7 +31,6 @@ final class JmhFile {
     /** The start of JMH's formats csv, scsv, text and latex, and of its log. */
     private static final Pattern OTHER_FORMAT = Pattern.compile("[^\\w\\[{]*(Benchmark|begin|JMH)\\b");
     private static final int START_BYTES = 64;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private record Pool(ResultKey key, Conditions conditions) {}
 
@@ -53,7 +52,7 @@ final class JmhFile {
         rejectOtherFormats(file);
         Map<Pool, Score> scores = new LinkedHashMap<>();
         int entry = 0;
-        try (JsonParser parser = JSON.createParser(file.toFile())) {
+        try (JsonParser parser = Json.MAPPER.createParser(Files.newInputStream(file))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token != JsonToken.START_ARRAY) {
                     throw new IOException(file + " does not hold results of JMH: it should be an array of them, but"
@@ -63,13 +62,13 @@ final class JmhFile {
                 String run = assumeRounds ? file.toRealPath() + " from entry " + entry : "";
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
                     entry++;
-                    JsonNode json = JSON.readTree(parser);
+                    JsonNode json = Json.MAPPER.readTree(parser);
                     OlderEntries.convert(json, run, machine);
                     Score score = JmhEntry.read(json);
                     scores.merge(new Pool(score.key(), score.conditions()), score, Score::pooledWith);
                 }
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IOException(file + " does not hold results of JMH, or only a part of them: " + where(entry, e)
                     + ", " + e.getOriginalMessage().replaceAll("\\s*\\n.*|; expected close marker.*", ""), e);
         } catch (IllegalArgumentException e) {
@@ -91,7 +90,7 @@ final class JmhFile {
         }
     }
 
-    private static String where(int entry, JsonProcessingException e) {
+    private static String where(int entry, JacksonException e) {
         return (entry == 0 ? "" : "in result " + entry + ", ")
                 + (e.getLocation() == null ? "" : "on line " + e.getLocation().getLineNr());
     }
@@ -99,12 +98,12 @@ final class JmhFile {
     /** Writes the scores of one experiment as JMH would, for {@link #read} and for other tools. */
     static void write(Path file, List<Score> scores) throws IOException {
         String rounds = Results.newRunId();
-        ArrayNode entries = JSON.createArrayNode();
+        ArrayNode entries = Json.MAPPER.createArrayNode();
         for (Score score : scores) {
             ResultKey key = score.key();
             ObjectNode entry = entries.addObject().put("benchmark", key.benchmark()).put("mode", key.mode())
                     .put("threads", key.threads()).put("rounds", rounds);
-            entry.set("params", JSON.valueToTree(key.params()));
+            entry.set("params", Json.MAPPER.valueToTree(key.params()));
             metric(entry.putObject("primaryMetric"), score.figure(Description.SCORE));
             ObjectNode secondary = entry.putObject("secondaryMetrics");
             score.figures().forEach((name, figure) -> {

@@ -1,14 +1,14 @@
 package gcounter.bench.tool.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.primitives.Doubles;
 import gcounter.lab.document.text.Spreadsheet;
 import gcounter.lab.stats.ForkValues;
+import gcounter.services.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +27,13 @@ import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.util.ListStatistics;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes stored results in JMH's formats csv, scsv, text and latex, with JMH's own formatters and the scores of the
  * JSON. A sample is a fork, and the error is JMH's usual 99.9 % one, as its heading says. Stateless.
  */
 public final class JmhTables {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private JmhTables() {}
 
     /** A figure as JMH's formatters read it. */
@@ -103,7 +102,7 @@ public final class JmhTables {
         boolean isForSpreadsheets = format == ResultFormatType.CSV || format == ResultFormatType.SCSV;
         UnaryOperator<String> asCell = isForSpreadsheets ? JmhTables::cell : UnaryOperator.identity();
         List<RunResult> entries = new ArrayList<>();
-        for (JsonNode entry : JSON.readTree(results.toFile())) {
+        for (JsonNode entry : Json.MAPPER.readTree(Files.readAllBytes(results))) {
             entries.add(new StoredResult(JmhEntry.parse(entry), JmhEntry.read(entry), asCell));
         }
         ByteArrayOutputStream text = new ByteArrayOutputStream();

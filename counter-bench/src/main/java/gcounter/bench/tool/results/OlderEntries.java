@@ -1,11 +1,10 @@
 package gcounter.bench.tool.results;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.catalog.Catalog;
 import gcounter.bench.tool.catalog.Pinning;
 import gcounter.bench.tool.catalog.ResultKey;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the entries of older runs to today's form while their file is read. Stateless. There are four old forms:
@@ -33,17 +32,17 @@ final class OlderEntries {
      * @param run     a unique name for the entry's run; empty if its forks ran one after another, and not in rounds
      * @param machine the description of the run's machine; empty if it is unknown
      */
-    static void convert(JsonNode json, String run, String machine) throws JsonProcessingException {
-        String benchmark = json.path("benchmark").asText();
+    static void convert(JsonNode json, String run, String machine) {
+        String benchmark = json.path("benchmark").asString("");
         if (!Catalog.isInThisModule(benchmark)) {
             return;
         }
         ObjectNode entry = ((ObjectNode) json).put("benchmark", Catalog.currentName(benchmark));
-        if (Catalog.describe(entry.get("benchmark").asText()).isWholeNode() && couldNotPin(machine)) {
+        if (Catalog.describe(entry.get("benchmark").asString("")).isWholeNode() && couldNotPin(machine)) {
             entry.put(Pinning.FIELD, Pinning.IMPOSSIBLE);
         }
         // Plain JMH names no rounds either, but it writes the whole path of the JVM.
-        boolean isWrittenByBench = entry.path("jvm").asText().equals("java");
+        boolean isWrittenByBench = entry.path("jvm").asString("").equals("java");
         if (entry.hasNonNull("rounds") || !isWrittenByBench) {
             return;
         }

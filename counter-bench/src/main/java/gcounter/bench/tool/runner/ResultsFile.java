@@ -1,9 +1,5 @@
 package gcounter.bench.tool.runner;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
 import gcounter.bench.tool.catalog.Catalog;
 import gcounter.bench.tool.catalog.Pinning;
@@ -16,6 +12,7 @@ import gcounter.bench.tool.results.Score;
 import gcounter.bench.wholenode.NodeSettings;
 import gcounter.lab.comparison.Case;
 import gcounter.lab.run.AtomicFile;
+import gcounter.services.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -31,13 +28,15 @@ import java.util.stream.Collectors;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The journal of a run: JMH's JSON with a line for each trial. The file is complete after each fork, so a run may end
  * at any time. Main thread.
  */
 final class ResultsFile {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ROUNDS = "rounds";
 
     private final Path file;
@@ -62,11 +61,11 @@ final class ResultsFile {
         this.canPin = canPin;
         if (Files.exists(file)) {
             scores = Results.read(file).scores();
-            for (JsonNode entry : JSON.readTree(file.toFile())) {
+            for (JsonNode entry : Json.MAPPER.readTree(Files.readAllBytes(file))) {
                 append(entry);
             }
         }
-        this.runId = entries.values().stream().map(entry -> entry.path(ROUNDS).asText().replaceFirst("/.*", ""))
+        this.runId = entries.values().stream().map(entry -> entry.path(ROUNDS).asString("").replaceFirst("/.*", ""))
                 .findFirst().orElse(Results.newRunId());
     }
 
@@ -81,7 +80,7 @@ final class ResultsFile {
         hasGrown = true;
     }
 
-    private void append(JsonNode entry) throws IOException {
+    private void append(JsonNode entry) {
         ResultKey key = JmhCorrections.key(entry);
         entries.put(key, entries.containsKey(key) ? join(entries.get(key), entry) : entry);
     }
@@ -91,9 +90,9 @@ final class ResultsFile {
     }
 
     /** Appends later forks to the earlier ones, because other tools expect one entry for each trial. */
-    static JsonNode join(JsonNode earlier, JsonNode later) throws IOException {
+    static JsonNode join(JsonNode earlier, JsonNode later) {
         int forks = earlier.path("forks").asInt();
-        ObjectNode joined = earlier.<ObjectNode>deepCopy().put("forks", forks + later.path("forks").asInt());
+        ObjectNode joined = earlier.asObject().deepCopy().put("forks", forks + later.path("forks").asInt());
         append(joined, "primaryMetric", later.get("primaryMetric"), forks);
         later.path("secondaryMetrics").forEachEntry((name, metric) ->
                 append(joined.withObjectProperty("secondaryMetrics"), name, metric, forks));
@@ -103,12 +102,12 @@ final class ResultsFile {
 
     private static void append(ObjectNode parent, String name, JsonNode later, int earlierForks) {
         String data = later.has("rawDataHistogram") ? "rawDataHistogram" : "rawData";
-        parent.putIfAbsent(name, later.<ObjectNode>deepCopy().without(data));
+        parent.putIfAbsent(name, later.asObject().deepCopy().without(data));
         ArrayNode forks = parent.withObjectProperty(name).withArrayProperty(data);
         while (forks.size() < earlierForks) {
             forks.addArray(); // a fork without the figure keeps its place, so that rounds stay together
         }
-        later.path(data).forEach(fork -> forks.add(fork.<JsonNode>deepCopy()));
+        later.path(data).forEach(fork -> forks.add(fork.deepCopy()));
     }
 
     /** Returns JMH's JSON without the paths of this machine, and with the name of its rounds and what was pinned. */
@@ -118,7 +117,7 @@ final class ResultsFile {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
         }
         int group = Iterables.indexOf(groups, each -> each.measurements().stream().anyMatch(one::isOf));
-        ObjectNode entry = ((ObjectNode) JSON.readTree(json.toByteArray()).get(0)).put("jvm", "java")
+        ObjectNode entry = ((ObjectNode) Json.MAPPER.readTree(json.toByteArray()).get(0)).put("jvm", "java")
                 .put("forks", result.getBenchmarkResults().size()).put(ROUNDS, runId + "/" + group);
         Optional<Pinning> pinning = one.pinning(result.getParams().getThreads(), alternated);
         if (pinning.isPresent() && canPin) {
@@ -129,7 +128,7 @@ final class ResultsFile {
         if (!one.variant().name().isEmpty()) {
             entry.withObject("/params").put(one.variantParam(), one.variant().name());
         }
-        entry.withArray("jvmArgs").removeIf(flag -> NodeSettings.isOption(flag.asText()));
+        entry.withArray("jvmArgs").removeIf(flag -> NodeSettings.isOption(flag.asString("")));
         JmhCorrections.correctScores(entry);
         if (one.variant().jvm().jdk() != null) {
             JmhCorrections.correctJdk(entry, one.variant().jvm().jdk());
@@ -145,7 +144,7 @@ final class ResultsFile {
     /** Returns the JVM options that all forks had. */
     List<String> sharedJvmOptions() {
         return entries.values().stream()
-                .map(entry -> entry.path("jvmArgs").valueStream().map(JsonNode::asText).toList())
+                .map(entry -> entry.path("jvmArgs").valueStream().map(JsonNode::asString).toList())
                 .reduce((shared, next) -> shared.stream().filter(next::contains).toList()).orElse(List.of());
     }
 

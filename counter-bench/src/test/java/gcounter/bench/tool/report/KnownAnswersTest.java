@@ -3,8 +3,6 @@ package gcounter.bench.tool.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.bench.tool.results.ComparedResults;
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.results.JmhCorrections;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks the unit, the direction and the aggregation of each printed figure against answers computed by hand. */
 class KnownAnswersTest {
@@ -128,7 +128,7 @@ class KnownAnswersTest {
         JmhCorrections.correctScores(entry);
         assertThat(report(entry)).contains("mean cores", "spin 0.5 0.5 3");
         assertThat(entry.at("/primaryMetric/score").asDouble()).isEqualTo(0.5);
-        assertThat(entry.get("mode").asText()).as("less is better, for other tools").isEqualTo("avgt");
+        assertThat(entry.get("mode").asString()).as("less is better, for other tools").isEqualTo("avgt");
         assertThat(read(entry).scores().get(0).key().mode()).isEqualTo(mode);
     }
 
@@ -257,6 +257,6 @@ class KnownAnswersTest {
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
         ObjectNode entry = JSON.createObjectNode().put("jdkVersion", "17");
         JmhCorrections.correctJdk(entry, directory);
-        assertThat(entry.get("jdkVersion").asText()).isEqualTo("25.0.3");
+        assertThat(entry.get("jdkVersion").asString()).isEqualTo("25.0.3");
     }
 }

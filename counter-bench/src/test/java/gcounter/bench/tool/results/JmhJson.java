@@ -1,10 +1,10 @@
 package gcounter.bench.tool.results;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds an entry of JMH's JSON: an average time in nanoseconds, unless a test says otherwise. */
 public final class JmhJson {

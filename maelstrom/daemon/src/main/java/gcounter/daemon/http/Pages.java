@@ -1,10 +1,9 @@
 package gcounter.daemon.http;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.daemon.server.Figures;
 import gcounter.node.ProgramVersion;
 import gcounter.node.reply.Replies;
+import gcounter.services.json.Json;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Renders the pages that describe the daemon: health, readiness, metrics, the cluster and the API. Any thread.
@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metrics) {
     static final Response ALIVE = Response.json("{\"alive\":true}");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String OPEN_API = openApi();
 
     Response render(Route route, Figures figures) {
@@ -66,7 +65,7 @@ record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metr
         if (!figures.hasValue()) {
             return new Problem(HttpResponseStatus.INTERNAL_SERVER_ERROR, Replies.OVERFLOW).response();
         }
-        ObjectNode cluster = JSON.createObjectNode().put("node", figures.node())
+        ObjectNode cluster = Json.MAPPER.createObjectNode().put("node", figures.node())
                 .put("version", ProgramVersion.number()).put("store", figures.store())
                 .put("value", figures.flusher().value()).put("total", figures.totals().get(figures.node()));
         var peers = cluster.putArray("peers");

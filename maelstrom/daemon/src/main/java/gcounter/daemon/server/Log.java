@@ -1,6 +1,6 @@
 package gcounter.daemon.server;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import gcounter.node.wire.Outbox;
 import gcounter.services.log.RateLimitedLog;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,6 +40,6 @@ public final class Log {
 
     private static String quoted(String text) {
         boolean plain = !text.isEmpty() && text.chars().allMatch(c -> c > ' ' && c < 127 && c != '"' && c != '=');
-        return plain ? text : '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        return plain ? text : Outbox.quote(text);
     }
 }

@@ -1,14 +1,10 @@
 package gcounter.daemon.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.ImmediateBackend;
 import gcounter.services.kv.MemoryServices;
 import gcounter.services.message.Message;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A store in this process: the workbench's linearizable store, extended by {@code read_all}. Totals die with the
@@ -24,7 +22,6 @@ import java.util.SplittableRandom;
 public final class MemoryStore extends ImmediateBackend {
     /** The service that serves as seq-kv. */
     public static final String SERVICE = "lin-kv";
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** The objects that remember a key, or a commit, in bytes. */
     private static final int ENTRY_BYTES = 160;
 
@@ -64,12 +61,12 @@ public final class MemoryStore extends ImmediateBackend {
     @Override
     public Message answer(Message request) {
         JsonNode body = json(request);
-        if (body.path("type").asText().equals("read_all")) {
+        if (body.path("type").asString("").equals("read_all")) {
             return Answers.to(request, body.path("msg_id"), Answers.of("read_all_ok").set("value", values()));
         }
-        keys.add(body.path("key").asText());
+        keys.add(body.path("key").asString(""));
         Message reply = services.answer(request);
-        if (!body.path("keys").isEmpty() && json(reply).path("type").asText().equals("cas_ok")) {
+        if (!body.path("keys").isEmpty() && json(reply).path("type").asString("").equals("cas_ok")) {
             count(body.path("keys"));
         }
         return reply;
@@ -88,9 +85,9 @@ public final class MemoryStore extends ImmediateBackend {
     }
 
     private ObjectNode values() {
-        ObjectNode values = JSON.createObjectNode();
+        ObjectNode values = Json.MAPPER.createObjectNode();
         for (String key : keys) {
-            String read = JSON.createObjectNode().put("type", "read").put("key", key).toString();
+            String read = Json.MAPPER.createObjectNode().put("type", "read").put("key", key).toString();
             JsonNode found = json(services.answer(
                     new Message("", SERVICE, "", read.getBytes(StandardCharsets.UTF_8))));
             if (found.has("value")) {
@@ -101,10 +98,6 @@ public final class MemoryStore extends ImmediateBackend {
     }
 
     private static JsonNode json(Message message) {
-        try {
-            return JSON.readTree(message.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Json.MAPPER.readTree(message.body());
     }
 }

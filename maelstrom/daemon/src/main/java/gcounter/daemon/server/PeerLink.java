@@ -1,9 +1,8 @@
 package gcounter.daemon.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.node.wire.Outbox;
 import gcounter.services.etcd.StoreName;
+import gcounter.services.json.Json;
 import gcounter.services.lines.NodeLink;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,11 +10,12 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The outgoing connection to a peer. It drops messages while the peer is down or slow, because later gossip replaces
@@ -30,8 +30,6 @@ public final class PeerLink extends NodeLink {
     static final int SILENCE = 15;
     static final byte[] PONG = "{\"src\":\"\",\"dest\":\"\",\"body\":{\"type\":\"pong\"}}\n"
             .getBytes(StandardCharsets.US_ASCII);
-
-    private static final ObjectMapper JSON = ClientJson.mapper();
     private static final int PING_SECONDS = 5;
     private static final int MAX_PAUSE_MILLIS = 1000;
 
@@ -112,8 +110,8 @@ public final class PeerLink extends NodeLink {
     @Override
     protected void line(byte[] bytes, int offset, int length) {
         JsonNode body = body(bytes, offset, length);
-        if (!body.path("type").asText().equals("pong")) {
-            fail("it refuses this node: " + ClientJson.excerpt(body.path("text").asText()));
+        if (!body.path("type").asString("").equals("pong")) {
+            fail("it refuses this node: " + ClientJson.excerpt(body.path("text").asString("")));
         } else if (channel == null) {
             channel = opened;
             log.line("There is a connection to a peer.", "peer", node, "address", address);
@@ -122,9 +120,9 @@ public final class PeerLink extends NodeLink {
 
     private static JsonNode body(byte[] bytes, int offset, int length) {
         try {
-            return ClientJson.read(JSON, bytes, offset, length).path("body");
-        } catch (IOException e) {
-            return JSON.createObjectNode().put("text", "the answer is not JSON");
+            return ClientJson.read(ClientJson.READER, bytes, offset, length).path("body");
+        } catch (JacksonException e) {
+            return Json.MAPPER.createObjectNode().put("text", "the answer is not JSON");
         }
     }
 }

@@ -1,6 +1,5 @@
 package gcounter.daemon.server;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.primitives.Bytes;
 import gcounter.node.intake.Event;
 import gcounter.node.store.SeqKv;
@@ -9,18 +8,16 @@ import gcounter.services.etcd.EtcdStore;
 import gcounter.services.etcd.StoreName;
 import gcounter.services.etcd.StoreSize;
 import gcounter.services.etcd.Term;
+import gcounter.services.json.Json;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import io.netty.util.concurrent.EventExecutor;
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The connection to the store that serves as seq-kv. It runs on one of the event loops. */
 public final class StoreLink implements StoreState {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final EventExecutor loop;
     private final String node;
     private final String service;
@@ -131,11 +128,7 @@ public final class StoreLink implements StoreState {
 
     private void answer(Message message) {
         announceNewStore();
-        try {
-            intake.accept(Event.Answer.of(SeqKv.SERVICE, JSON.readTree(message.body())));
-        } catch (IOException e) {
-            throw new IllegalStateException("the backend's answer is not JSON: " + message.text(), e);
-        }
+        intake.accept(Event.Answer.of(SeqKv.SERVICE, Json.MAPPER.readTree(message.body())));
     }
 
     /** Runs a task on the loop, unless the daemon has ended. */

@@ -11,6 +11,7 @@ import gcounter.services.etcd.EtcdStore;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
+import gcounter.testkit.BadJson;
 import gcounter.testkit.TestSize;
 import gcounter.testkit.Thorough;
 import io.netty.buffer.ByteBufUtil;
@@ -256,6 +257,14 @@ class HttpIT {
     void namesTheLimitThatNestedJsonExceeds() throws Exception {
         assertThat(talk(StillServer.add("[".repeat(1001), "Connection: close\r\n"), false)).startsWith("HTTP/1.1 400")
                 .contains("nesting depth (1001) exceeds the maximum allowed (1000); nothing was added");
+    }
+
+    @Test
+    void anyFieldOfAnAddMayHaveAnyValue() throws Exception {
+        for (String body : BadJson.all("{\"delta\":1,\"key\":\"k\"}")) {
+            assertThat(talk(StillServer.add(body, "Connection: close\r\n"), false)).as(body)
+                    .containsPattern("^HTTP/1.1 (200|400|422)");
+        }
     }
 
     @Test

@@ -5,9 +5,6 @@ import static gcounter.daemon.http.StillServer.add;
 import static gcounter.daemon.http.StillServer.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
@@ -28,6 +25,9 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.StringNode;
 
 /** Provokes each response of the OpenAPI document, and checks it against its schema. */
 class OpenApiTest {
@@ -136,7 +136,7 @@ class OpenApiTest {
     @Test
     void everyIntegerThatCanExceed32BitsSaysSo() {
         assertThat(document.findParents("maximum")).filteredOn(schema -> !schema.get("maximum").canConvertToInt())
-                .isNotEmpty().allMatch(schema -> schema.path("format").asText().equals("int64"));
+                .isNotEmpty().allMatch(schema -> schema.path("format").asString().equals("int64"));
     }
 
     @TestFactory
@@ -155,11 +155,11 @@ class OpenApiTest {
             JsonNode described = document.at(pointer);
             JsonNode content = described.path("content");
             String type = answer.type().replaceFirst(";.*", "");
-            assertThat(content.fieldNames()).toIterable().containsExactly(type);
+            assertThat(content.propertyNames()).containsExactly(type);
             assertThat(answer.retryAfter() != null).isEqualTo(described.at("/headers/Retry-After").isObject());
             Schema schema = schemas.getSchema(SchemaLocation.of(HERE + "#" + pointer + "/content/"
                     + type.replace("/", "~1") + "/schema"));
-            JsonNode body = type.endsWith("json") ? answer.json() : TextNode.valueOf(answer.body());
+            JsonNode body = type.endsWith("json") ? answer.json() : StringNode.valueOf(answer.body());
             assertThat(schema.validate(body)).as(answer.body()).isEmpty();
             if (answer.status() >= 400) {
                 assertThat(answer.json().path("status").asInt()).isEqualTo(answer.status());
@@ -172,7 +172,7 @@ class OpenApiTest {
         document.path("paths").properties().forEach(path -> path.getValue().properties().forEach(operation ->
                 operation.getValue().path("responses").properties().forEach(response -> {
                     String pointer = response.getValue().has("$ref")
-                            ? response.getValue().path("$ref").asText().substring(1)
+                            ? response.getValue().path("$ref").asString().substring(1)
                             : "/paths/" + path.getKey().replace("/", "~1") + "/" + operation.getKey() + "/responses/"
                                     + response.getKey();
                     to.accept(operation.getKey() + " " + path.getKey() + " " + response.getKey(), pointer);

@@ -2,9 +2,6 @@ package gcounter.daemon.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.Daemons;
 import gcounter.testkit.Await;
@@ -26,6 +23,9 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Clients and dashboards that were written for a released counterd still get the same answers. */
 class DaemonTest {
@@ -82,10 +82,10 @@ class DaemonTest {
                 assertThat(answer.statusCode()).as(path.getKey() + ": " + answer.body()).isEqualTo(200);
                 JsonNode content = operation.getValue().at("/responses/200/content");
                 String type = answer.headers().firstValue("Content-Type").orElse("").replaceFirst(";.*", "");
-                assertThat(content.fieldNames()).toIterable().as(path.getKey()).containsExactly(type);
+                assertThat(content.propertyNames()).as(path.getKey()).containsExactly(type);
                 JsonNode schema = OpenApi.resolve(document, content.path(type).path("schema"));
                 for (JsonNode field : schema.path("required")) {
-                    assertThat(new ObjectMapper().readTree(answer.body()).has(field.asText()))
+                    assertThat(new ObjectMapper().readTree(answer.body()).has(field.asString()))
                             .as(path.getKey() + " has " + field).isTrue();
                 }
             }

@@ -1,10 +1,10 @@
 package gcounter.daemon.released;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /** Compares what two OpenAPI documents promise. */
 record OpenApi(JsonNode released, JsonNode today) {
@@ -18,7 +18,7 @@ record OpenApi(JsonNode released, JsonNode today) {
 
     /** The part itself, or what it refers to. */
     static JsonNode resolve(JsonNode document, JsonNode part) {
-        return part.has("$ref") ? document.at(part.path("$ref").asText().substring(1)) : part;
+        return part.has("$ref") ? document.at(part.path("$ref").asString().substring(1)) : part;
     }
 
     private Stream<String> missing(String at, JsonNode before, JsonNode now) {

@@ -2,8 +2,6 @@ package gcounter.daemon.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
@@ -26,6 +24,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A daemon continues from the keys that two nodes of a release left in etcd. Each had added 4 with a key. The nodes of
@@ -57,8 +57,8 @@ class StoredKeysIT {
 
     /** The store id among the keys of an answer of etcd, in Base64. Releases before ace35cf0 stored none. */
     private static Optional<String> storeId(JsonNode answer) {
-        return answer.path("kvs").valueStream().filter(pair -> pair.path("key").asText().equals(ID_KEY))
-                .map(pair -> pair.path("value").asText()).findAny();
+        return answer.path("kvs").valueStream().filter(pair -> pair.path("key").asString().equals(ID_KEY))
+                .map(pair -> pair.path("value").asString()).findAny();
     }
 
     private void assertStoreId(Release release, EtcdMembers members) throws IOException, InterruptedException {

@@ -60,7 +60,7 @@ class ParsedLineTest {
         String nameOfValidUtf8 = "\ue282\uace2\u82ac".repeat(100); // in UTF-16, its bytes spell euro signs in UTF-8
         ParsedLine line = parse("\ufeff" + ADD.replace("me", nameOfValidUtf8), Charset.forName(charset));
 
-        assertThat(line.value().path("src").asText()).isEqualTo(nameOfValidUtf8);
+        assertThat(line.value().path("src").asString()).isEqualTo(nameOfValidUtf8);
         assertThat(line.hasSecondMessage()).isFalse();
     }
 

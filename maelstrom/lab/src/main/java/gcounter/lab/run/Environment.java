@@ -1,10 +1,8 @@
 package gcounter.lab.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import gcounter.lab.program.Conditions;
+import gcounter.services.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.core.JacksonException;
 
 /**
  * The record of a run's machine, time and command. Shares are from 0 to 1, of all cores over the whole run, or -1 if
@@ -44,9 +43,6 @@ public record Environment(String command, String commit, String date, long secon
     /** A machine is busy if the run has lost more than this share of it. */
     private static final double BUSY_SHARE = 0.05;
     private static final int PERCENT = 100;
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(SerializationFeature.INDENT_OUTPUT)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** Fills in the fields that a file of another release may lack. */
     public Environment {
@@ -81,14 +77,14 @@ public record Environment(String command, String commit, String date, long secon
     /** Returns null if the file is missing or unreadable. */
     public static Environment read(Path file) {
         try {
-            return JSON.readValue(file.toFile(), Environment.class);
-        } catch (IOException e) {
+            return Json.MAPPER.readValue(file, Environment.class);
+        } catch (JacksonException e) {
             return null;
         }
     }
 
     public void write(Path file) throws IOException {
-        AtomicFile.write(file, JSON.writeValueAsString(this));
+        AtomicFile.write(file, Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(this));
     }
 
     /** Returns the date without the time. */

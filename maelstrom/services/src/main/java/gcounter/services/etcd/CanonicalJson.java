@@ -1,21 +1,18 @@
 package gcounter.services.etcd;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gcounter.node.wire.ErrorCode;
+import gcounter.services.json.Json;
 import gcounter.services.kv.ServiceException;
-import java.io.IOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 
 /**
  * Writes JSON in a canonical form: no spaces, sorted fields, and one spelling for numbers and strings. Etcd compares
  * bytes, so values that package {@code kv} considers equal must have the same bytes. Stateless.
  */
 final class CanonicalJson {
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
+    private static final ObjectWriter SORTED = Json.MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
 
     private CanonicalJson() {
     }
@@ -25,11 +22,7 @@ final class CanonicalJson {
         if (!isFinite(value)) {
             throw new ServiceException(ErrorCode.MALFORMED_REQUEST, "a number is out of range");
         }
-        try {
-            return JSON.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new ServiceException(ErrorCode.MALFORMED_REQUEST, "this can't be stored: " + e.getOriginalMessage());
-        }
+        return SORTED.writeValueAsBytes(value);
     }
 
     private static boolean isFinite(JsonNode value) {
@@ -42,9 +35,5 @@ final class CanonicalJson {
             }
         }
         return true;
-    }
-
-    static JsonNode value(byte[] bytes) throws IOException {
-        return JSON.readTree(bytes);
     }
 }

@@ -1,9 +1,7 @@
 package gcounter.services.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;
@@ -18,6 +16,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Translates a key-value request into one transaction of etcd, and etcd's response into the reply. With a single
@@ -197,6 +199,10 @@ final class EtcdCall {
     }
 
     private static JsonNode value(ByteString bytes) throws IOException {
-        return CanonicalJson.value(bytes.toByteArray());
+        try {
+            return Json.MAPPER.readTree(bytes.toByteArray());
+        } catch (JacksonException e) {
+            throw new IOException("a value is not JSON: " + e.getOriginalMessage(), e);
+        }
     }
 }

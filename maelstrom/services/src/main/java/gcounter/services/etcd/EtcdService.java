@@ -1,11 +1,8 @@
 package gcounter.services.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import gcounter.node.wire.ErrorCode;
+import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;
@@ -15,6 +12,10 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Carries out key-value requests on etcd, and makes their replies. A request gets no reply if its outcome is unknown,
@@ -22,8 +23,6 @@ import java.util.function.Consumer;
  * sender then repeats it. The last two apply only to a daemon. Runs on the client's thread.
  */
 final class EtcdService {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Etcd client;
     private final String clusterPrefix;
     private final ByteString keysPrefix;
@@ -49,19 +48,19 @@ final class EtcdService {
     void submit(Message request) {
         JsonNode msgId = MissingNode.getInstance();
         try {
-            ObjectNode body = (ObjectNode) JSON.readTree(request.body());
+            ObjectNode body = (ObjectNode) Json.MAPPER.readTree(request.body());
             JsonNode id = body.path("msg_id");
             msgId = id;
             ByteString prefix = ByteString.copyFromUtf8(clusterPrefix + request.dest() + "/");
             Consumer<ObjectNode> to = answer -> replies.accept(Answers.to(request, id, answer));
-            if (body.path("type").asText().equals("read_all")) {
+            if (body.path("type").asString("").equals("read_all")) {
                 list(prefix, to);
             } else {
                 send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body), term.lease()), to);
             }
         } catch (ServiceException refusal) {
             replies.accept(Answers.to(request, msgId, refusal.body()));
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             replies.accept(Answers.to(request, msgId, Answers.error(ErrorCode.MALFORMED_REQUEST,
                     "the body can't be read as JSON")));
         }

@@ -1,18 +1,19 @@
 package gcounter.services.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
+import gcounter.services.json.Json;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
-import java.io.IOException;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Reads all keys of a service in one snapshot. The first page is a linearizable read, and it fixes etcd's revision for
@@ -69,11 +70,11 @@ final class Listing {
     /** Skips keys that are not JSON strings, because other programs wrote them. */
     private void take(KeyValue entry) {
         try {
-            JsonNode key = CanonicalJson.value(entry.getKey().substring(prefix.size()).toByteArray());
-            if (key.isTextual()) {
-                values.set(key.textValue(), value(entry.getValue()));
+            JsonNode key = Json.MAPPER.readTree(entry.getKey().substring(prefix.size()).toByteArray());
+            if (key.isString()) {
+                values.set(key.stringValue(), value(entry.getValue()));
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             // Left out.
         }
     }
@@ -81,9 +82,9 @@ final class Listing {
     /** A value that is not JSON becomes a string, so that the node can report it. */
     private static JsonNode value(ByteString bytes) {
         try {
-            return CanonicalJson.value(bytes.toByteArray());
-        } catch (IOException e) {
-            return TextNode.valueOf(bytes.toStringUtf8());
+            return Json.MAPPER.readTree(bytes.toByteArray());
+        } catch (JacksonException e) {
+            return StringNode.valueOf(bytes.toStringUtf8());
         }
     }
 }

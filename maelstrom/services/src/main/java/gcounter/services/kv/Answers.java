@@ -1,18 +1,14 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.services.json.Json;
 import gcounter.services.message.Message;
-import java.io.UncheckedIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the services' replies. Stateless. */
 public final class Answers {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private Answers() {
     }
 
@@ -25,11 +21,8 @@ public final class Answers {
     @SuppressWarnings("ArgumentSelectionDefectChecker") // an answer goes the other way
     public static Message to(Message request, JsonNode msgId, ObjectNode body) {
         body.set("in_reply_to", msgId.isMissingNode() ? NullNode.getInstance() : msgId);
-        try {
-            return new Message(request.dest(), request.src(), body.path("type").asText(), JSON.writeValueAsBytes(body));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        String type = body.path("type").stringValue();
+        return new Message(request.dest(), request.src(), type, Json.MAPPER.writeValueAsBytes(body));
     }
 
     public static ObjectNode of(String type) {

@@ -1,9 +1,9 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.escape.Escaper;
 import com.google.common.escape.Escapers;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Prints JSON values as Clojure does, because nodes read values from the texts of Maelstrom's errors. Stateless. */
 public final class ClojureText {
@@ -18,22 +18,22 @@ public final class ClojureText {
     static String readable(JsonNode value) {
         return switch (value.getNodeType()) {
             case NULL -> "nil";
-            case STRING -> quoted(value.textValue());
+            case STRING -> quoted(value.stringValue());
             case ARRAY -> value.valueStream().map(ClojureText::readable).collect(Collectors.joining(" ", "[", "]"));
             case OBJECT -> value.propertyStream()
                     .map(field -> quoted(field.getKey()) + " " + readable(field.getValue()))
                     .collect(Collectors.joining(", ", "{", "}"));
-            default -> switch (value.asText()) {
+            default -> switch (value.asString()) {
                 case "Infinity" -> "##Inf";
                 case "-Infinity" -> "##-Inf";
-                default -> value.asText();
+                default -> value.asString();
             };
         };
     }
 
     /** As {@code str}: the same, but a string has no quotes, and null is empty. */
     static String plain(JsonNode value) {
-        return value.isContainerNode() ? readable(value) : value.asText("");
+        return value.isContainer() ? readable(value) : value.asString("");
     }
 
     /** As {@code pr-str} prints a string, which is also its form in EDN. */

@@ -1,13 +1,14 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.wire.ErrorCode;
+import gcounter.node.wire.JsonText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A read, write or CAS of one key in a key-value store. Keys and values are compared as JSON values, so the order of
@@ -31,7 +32,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
 
     /** Reads a request's body. */
     public static KeyValueRequest of(ObjectNode body) throws ServiceException {
-        String type = body.path("type").asText();
+        String type = body.path("type").asString("");
         return switch (type) {
             case "read" ->
                 new KeyValueRequest(Kind.READ, field(body, "key"), null, null, false, keys(body.path("keys")));
@@ -84,7 +85,8 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
      * @param known these keys, with the deltas that they were used with
      */
     public ObjectNode keysKnown(ObjectNode known) {
-        return Answers.error(ErrorCode.KEYS_KNOWN, "of the keys, these are known: " + known).set("value", known);
+        String text = "of the keys, these are known: " + JsonText.of(known);
+        return Answers.error(ErrorCode.KEYS_KNOWN, text).set("value", known);
     }
 
     /** The reply for a missing key. */
@@ -102,14 +104,14 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
             return Map.of();
         }
         if (!keys.isObject()) {
-            throw new ServiceException(ErrorCode.MALFORMED_REQUEST, "keys must be an object, not " + keys);
+            throw new ServiceException(ErrorCode.MALFORMED_REQUEST, "keys must be an object, not " + JsonText.of(keys));
         }
         Map<String, Long> deltas = new HashMap<>();
         for (Map.Entry<String, JsonNode> entry : keys.properties()) {
             JsonNode delta = entry.getValue();
             if (!delta.isIntegralNumber() || !delta.canConvertToLong()) {
                 throw new ServiceException(ErrorCode.MALFORMED_REQUEST,
-                        "the key \"" + entry.getKey() + "\" needs a whole number, not " + delta);
+                        "the key \"" + entry.getKey() + "\" needs a whole number, not " + JsonText.of(delta));
             }
             deltas.put(entry.getKey(), delta.longValue());
         }

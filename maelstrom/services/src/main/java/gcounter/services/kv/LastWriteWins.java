@@ -1,12 +1,12 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.wire.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code lww-kv}: an eventually consistent store with two replicas. Before each request, a random replica is merged

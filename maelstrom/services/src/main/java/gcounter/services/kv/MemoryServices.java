@@ -1,23 +1,21 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import gcounter.node.wire.ErrorCode;
+import gcounter.services.json.Json;
 import gcounter.services.message.Message;
 import gcounter.services.message.Staleness;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs Maelstrom's four services in memory. One thread only. */
 public final class MemoryServices extends ImmediateBackend {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Map<String, Service> services;
 
     /** Keeps idempotency keys for ten minutes. */
@@ -45,14 +43,14 @@ public final class MemoryServices extends ImmediateBackend {
         ObjectNode answer;
         Staleness staleness = null;
         try {
-            ObjectNode body = (ObjectNode) JSON.readTree(request.body());
+            ObjectNode body = (ObjectNode) Json.MAPPER.readTree(request.body());
             msgId = body.path("msg_id");
             Service service = services.get(request.dest());
             answer = service.handle(request.src(), body);
             staleness = service.staleness();
         } catch (ServiceException refusal) {
             answer = refusal.body();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             answer = Answers.error(ErrorCode.MALFORMED_REQUEST, "the body can't be read as JSON");
         }
         Message reply = Answers.to(request, msgId, answer);

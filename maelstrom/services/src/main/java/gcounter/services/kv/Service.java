@@ -1,7 +1,7 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.services.message.Staleness;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One of Maelstrom's services, such as {@code seq-kv}. Only the thread of its {@link MemoryServices} calls it. */
 @FunctionalInterface

@@ -1,7 +1,7 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.wire.ErrorCode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Thrown when a service rejects a request. It carries an {@link ErrorCode}, and no stack trace. */
 public final class ServiceException extends Exception {

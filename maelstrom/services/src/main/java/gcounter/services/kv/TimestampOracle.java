@@ -1,7 +1,7 @@
 package gcounter.services.kv;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.node.wire.ErrorCode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code lin-tso}: answers each {@code ts} with the next whole number, from 0 on. */
 final class TimestampOracle implements Service {
@@ -9,7 +9,7 @@ final class TimestampOracle implements Service {
 
     @Override
     public ObjectNode handle(String client, ObjectNode body) throws ServiceException {
-        String type = body.path("type").asText();
+        String type = body.path("type").asString("");
         if (!type.equals("ts")) {
             throw new ServiceException(ErrorCode.NOT_SUPPORTED,
                     "lin-tso understands ts, but not '" + type + "'");

@@ -1,14 +1,14 @@
 package gcounter.services.message;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
+import gcounter.services.json.Json;
 import java.util.Arrays;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Parses a line of a node's stdout into a message, and keeps the body's bytes unchanged. Each reader thread has its own
@@ -22,8 +22,6 @@ public final class MessageParser {
     public static final String NO_SOURCE = "no src";
     /** The reason for a line on which another value follows the first object. */
     public static final String SECOND_VALUE = "more than one JSON value on the line";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String node;
     private final ReplyScanner scanner;
@@ -40,28 +38,27 @@ public final class MessageParser {
         if (reply != null) {
             return new Message(node, reply);
         }
-        try (JsonParser json = JSON.createParser(bytes, from, to - from)) {
+        try (JsonParser json = Json.MAPPER.createParser(bytes, from, to - from)) {
             return message(json, bytes, from);
-        } catch (JsonEOFException e) {
+        } catch (UnexpectedEndOfInputException e) {
             throw new MalformedMessageException(
                     "the JSON does not end with the line, and a message has to be one line");
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw new MalformedMessageException("unreadable: " + e.getOriginalMessage());
+        } catch (JacksonException e) {
             throw new MalformedMessageException("not well-formed JSON: "
                     + e.getOriginalMessage().lines().findFirst().orElse("")
                             .replaceFirst(": was expecting \\(JSON String.*", ""));
-        } catch (IOException e) {
-            throw new MalformedMessageException("unreadable: " + e.getMessage());
         }
     }
 
-    private static Message message(JsonParser json, byte[] bytes, int from)
-            throws IOException, MalformedMessageException {
+    private static Message message(JsonParser json, byte[] bytes, int from) throws MalformedMessageException {
         String src = null;
         String dest = null;
         JsonNode body = MissingNode.getInstance();
         byte[] text = null;
         require(json.nextToken() == JsonToken.START_OBJECT, "not a JSON object");
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
+        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
             String field = json.currentName();
             JsonToken token = json.nextToken();
             switch (field) {
@@ -71,7 +68,7 @@ public final class MessageParser {
                 }
                 case "dest" -> {
                     require(token == JsonToken.VALUE_STRING, "dest is not a string");
-                    dest = json.getText();
+                    dest = json.getString();
                 }
                 case "body" -> {
                     require(token != JsonToken.VALUE_STRING,
@@ -91,7 +88,7 @@ public final class MessageParser {
         require(text != null, "no body");
         require(src != null, NO_SOURCE);
         int client = Names.clientNumber(dest);
-        return new Message(src, dest, body.path("type").asText(""), text,
+        return new Message(src, dest, body.path("type").asString(""), text,
                 client == Names.NO_CLIENT ? null : Reply.of(client, body));
     }
 

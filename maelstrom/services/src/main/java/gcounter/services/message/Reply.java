@@ -1,7 +1,7 @@
 package gcounter.services.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The parsed body of a reply to a client. Immutable.
@@ -29,8 +29,8 @@ public record Reply(int client, long inReplyTo, String type, long code, boolean 
         boolean integral = isLong(body.path("value"));
         int usual = (body.has("type") ? 1 : 0) + (body.has("in_reply_to") ? 1 : 0)
                 + (body.path("msg_id").isIntegralNumber() ? 1 : 0);
-        return new Reply(client, number(body, "in_reply_to"), body.path("type").asText(""), number(body, "code"),
-                integral, integral ? value : 0, body.size() - usual, body.path("text").asText(""));
+        return new Reply(client, number(body, "in_reply_to"), body.path("type").asString(""), number(body, "code"),
+                integral, integral ? value : 0, body.size() - usual, body.path("text").asString(""));
     }
 
     private static long number(JsonNode body, String field) {

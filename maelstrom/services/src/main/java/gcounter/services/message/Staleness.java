@@ -1,6 +1,6 @@
 package gcounter.services.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The mark on a store's answer that came from an old state. The node never sees it.

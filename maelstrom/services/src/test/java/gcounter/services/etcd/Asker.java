@@ -2,20 +2,18 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import gcounter.testkit.Await;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Asks a store and waits for the answers. */
 final class Asker {
@@ -70,12 +68,8 @@ final class Asker {
     }
 
     private void note(Message message) {
-        try {
-            JsonNode body = JSON.readTree(message.body());
-            long id = body.path("in_reply_to").asLong();
-            answers.put(id, ((ObjectNode) body).without("in_reply_to"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        JsonNode body = JSON.readTree(message.body());
+        long id = body.path("in_reply_to").asLong();
+        answers.put(id, ((ObjectNode) body).without("in_reply_to"));
     }
 }

@@ -2,8 +2,6 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.services.kv.ServiceException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class CanonicalJsonTest {
     private static String text(String json) throws IOException, ServiceException {
@@ -23,6 +23,12 @@ class CanonicalJsonTest {
         assertThat(text("{ \"b\" : [1, 2.50, 1e2], \"a\" : {\"d\":null,\"c\":\"\\u00e9\\/\"} }"))
                 .isEqualTo("{\"a\":{\"c\":\"é/\",\"d\":null},\"b\":[1,2.5,100.0]}");
         assertThat(text("123456789012345678901234567890")).isEqualTo("123456789012345678901234567890");
+    }
+
+    /** A key that is spelled in another way is another key to etcd. */
+    @Test
+    void anEmojiIsEscaped() throws Exception {
+        assertThat(text("{\"😀\":\"😀€\"}")).isEqualTo("{\"\\uD83D\\uDE00\":\"\\uD83D\\uDE00€\"}");
     }
 
     /** The store in memory compares trees, etcd compares bytes: they have to agree. */

@@ -2,8 +2,6 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Strings;
 import com.google.protobuf.ByteString;
 import gcounter.node.intake.Submitter;
@@ -11,6 +9,8 @@ import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;
 import io.etcd.jetcd.api.TxnRequest;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 class EtcdCallTest {
     /** A commit that may create its slot has every key twice, because it has two branches. */

@@ -2,7 +2,6 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.etcd.EtcdError.Action;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The first of two members fails once with each error, and the store has to react as the error's row says. */
 class EtcdErrorTest {

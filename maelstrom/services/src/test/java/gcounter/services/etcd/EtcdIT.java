@@ -2,8 +2,6 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.services.kv.MemoryServices;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The stores on real etcd members. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -122,7 +122,7 @@ class EtcdIT {
             }
             JsonNode listed = list(store);
             assertThat(listed).hasSize(keys);
-            assertThat(listed.path("k").asText()).isEqualTo("no JSON");
+            assertThat(listed.path("k").asString()).isEqualTo("no JSON");
             assertThat(listed.path("k" + Listing.PAGE).path("total").asInt()).isEqualTo(Listing.PAGE);
         }
     }
@@ -211,11 +211,11 @@ class EtcdIT {
         String client = "n" + from % 2;
         for (int attempt = 0; attempt < 60; attempt++) {
             JsonNode answer = asker.ask(store, client, "seq-kv", cas(from, from), 1000);
-            if (answer != null && answer.path("type").asText().equals("cas_ok")) {
+            if (answer != null && answer.path("type").asString().equals("cas_ok")) {
                 return;
             }
             if (answer != null) {
-                assertThat(answer.path("text").asText()).as("an earlier attempt was carried out")
+                assertThat(answer.path("text").asString()).as("an earlier attempt was carried out")
                         .isEqualTo("current value " + (from + 1) + " is not " + from);
                 assertThat(attempt).isPositive();
                 return;

@@ -1,7 +1,7 @@
 package gcounter.services.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import gcounter.services.json.Json;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /** The data of etcd: transactions, ranges, leases that expire, and snapshots. Times are milliseconds. */
 final class EtcdModel {
@@ -190,8 +191,8 @@ final class EtcdModel {
         long total = 0;
         for (Map.Entry<String, KeyValue> slot : values.entrySet()) {
             if (slot.getKey().equals(mainSlot) || slot.getKey().startsWith(extraSlots)) {
-                JsonNode value = CanonicalJson.value(slot.getValue().getValue().toByteArray());
-                total = Math.max(total, value.path("total").asLong(value.path("atLeast").longValue()));
+                JsonNode value = Json.MAPPER.readTree(slot.getValue().getValue().toByteArray());
+                total = Math.max(total, value.path("total").asLong(value.path("atLeast").longValue(0)));
             }
         }
         return total;

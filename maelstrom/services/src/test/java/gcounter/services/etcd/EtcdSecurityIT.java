@@ -2,7 +2,6 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** Certificates and passwords, between the store and real etcd members. */
 @Execution(ExecutionMode.CONCURRENT)

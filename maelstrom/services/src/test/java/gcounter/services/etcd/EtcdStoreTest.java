@@ -3,7 +3,6 @@ package gcounter.services.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.net.HostAndPort;
 import com.google.protobuf.ByteString;
 import gcounter.services.Fixtures;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the store against fake members, with responses that a healthy etcd seldom gives. */
 class EtcdStoreTest {
@@ -105,7 +105,7 @@ class EtcdStoreTest {
     void aTransactionIsNeverRepeated() throws Exception {
         member(found(7, "1"), response(8).setSucceeded(true).build());
         ask("seq-kv", READ);
-        assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
+        assertThat(ask("seq-kv", CAS).path("type").asString()).isEqualTo("cas_ok");
         assertThat(asked).hasSize(2);
     }
 
@@ -135,7 +135,7 @@ class EtcdStoreTest {
         member(Status.UNAVAILABLE);
         member(DONE);
         assertThat(askInVain(CAS)).isNull();
-        assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
+        assertThat(ask("seq-kv", CAS).path("type").asString()).isEqualTo("cas_ok");
         assertThat(asked).containsExactly("m0 cas", "m1 cas");
     }
 
@@ -182,7 +182,7 @@ class EtcdStoreTest {
         member();
         member(DONE);
         servers.get(0).close();
-        assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
+        assertThat(ask("seq-kv", CAS).path("type").asString()).isEqualTo("cas_ok");
         assertThat(asked).containsExactly("m1 cas");
     }
 
@@ -192,7 +192,7 @@ class EtcdStoreTest {
         members.add(members.get(0));
         member(DONE);
         servers.get(0).close();
-        assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
+        assertThat(ask("seq-kv", CAS).path("type").asString()).isEqualTo("cas_ok");
     }
 
     @Test
@@ -212,15 +212,15 @@ class EtcdStoreTest {
         member(code.toStatus().withDescription("no"));
         JsonNode answer = ask("seq-kv", CAS);
         assertThat(answer.path("code").asInt()).isEqualTo(expected);
-        assertThat(answer.path("text").asText()).isEqualTo("etcd: no");
+        assertThat(answer.path("text").asString()).isEqualTo("etcd: no");
     }
 
     @Test
     void aTokenThatHasRunOutIsRenewed() throws Exception {
         user = "u";
         member(DONE, Status.UNAUTHENTICATED, DONE);
-        assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
-        assertThat(ask("seq-kv", CAS).path("type").asText()).isEqualTo("cas_ok");
+        assertThat(ask("seq-kv", CAS).path("type").asString()).isEqualTo("cas_ok");
+        assertThat(ask("seq-kv", CAS).path("type").asString()).isEqualTo("cas_ok");
         assertThat(asked).containsExactly("m0 login of u", "m0 cas", "m0 cas", "m0 login of u", "m0 cas");
     }
 

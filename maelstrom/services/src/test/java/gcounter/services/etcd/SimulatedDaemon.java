@@ -2,7 +2,6 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import gcounter.node.flusher.Flusher;
@@ -16,6 +15,7 @@ import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
+import gcounter.services.json.Json;
 import gcounter.services.message.Message;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
@@ -32,6 +32,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** One process of a daemon on a fake clock: the real core and the real adapter to etcd, without threads or sockets. */
 final class SimulatedDaemon implements Outbox {
@@ -208,12 +209,8 @@ final class SimulatedDaemon implements Outbox {
 
     private void onAnswer(Message message) {
         followStore();
-        try {
-            JsonNode body = CanonicalJson.value(message.body());
-            submit(() -> submitter.deliver(Event.Answer.of(SeqKv.SERVICE, body)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        JsonNode body = Json.MAPPER.readTree(message.body());
+        submit(() -> submitter.deliver(Event.Answer.of(SeqKv.SERVICE, body)));
     }
 
     private void submit(Runnable request) {
@@ -268,12 +265,8 @@ final class SimulatedDaemon implements Outbox {
 
     @Override
     public void send(String dest, String body) {
-        try {
-            JsonNode totals = CanonicalJson.value(body.getBytes(StandardCharsets.UTF_8)).get("totals");
-            peers.accept(dest, new Event.PeerTotals(name, totals, storeId));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        JsonNode totals = Json.MAPPER.readTree(body.getBytes(StandardCharsets.UTF_8)).get("totals");
+        peers.accept(dest, new Event.PeerTotals(name, totals, storeId));
     }
 
     @Override

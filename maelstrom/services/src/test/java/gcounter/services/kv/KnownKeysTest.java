@@ -3,14 +3,14 @@ package gcounter.services.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that a CAS stores its value and its idempotency keys atomically, in {@code seq-kv} and {@code lin-kv}. */
 class KnownKeysTest {
@@ -41,11 +41,11 @@ class KnownKeysTest {
     @ValueSource(strings = {"lin-kv", "seq-kv"})
     void oneKnownKeyKeepsAllFromBeingWritten(String name) throws ServiceException {
         Service store = store(name);
-        assertThat(cas(store, "a", 0, 5, "{'x':5}").path("type").textValue()).isEqualTo("cas_ok");
+        assertThat(cas(store, "a", 0, 5, "{'x':5}").path("type").stringValue()).isEqualTo("cas_ok");
         JsonNode refused = cas(store, "b", 0, 12, "{'x':7,'y':5}");
         assertThat(refused.path("code").intValue()).isEqualTo(1000);
         assertThat(refused.path("value").toString()).isEqualTo("{\"x\":5}");
-        assertThat(cas(store, "b", 0, 5, "{'y':5}").path("type").textValue()).isEqualTo("cas_ok");
+        assertThat(cas(store, "b", 0, 5, "{'y':5}").path("type").stringValue()).isEqualTo("cas_ok");
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class KnownKeysTest {
         now += RETENTION.toNanos() - 1;
         assertThat(cas(store, "a", 5, 10, "{'x':5}").path("code").intValue()).isEqualTo(1000);
         now++;
-        assertThat(cas(store, "a", 5, 10, "{'x':5}").path("type").textValue()).isEqualTo("cas_ok");
+        assertThat(cas(store, "a", 5, 10, "{'x':5}").path("type").stringValue()).isEqualTo("cas_ok");
     }
 
     @Test

@@ -21,7 +21,7 @@ class LastWriteWinsTest {
             store.handle("a", write(1, 2));
             Set<String> early = new HashSet<>();
             for (int i = 0; i < 4; i++) {
-                early.add(store.handle("a", read(1)).path("value").asText());
+                early.add(store.handle("a", read(1)).path("value").asString());
             }
             disagreed |= early.size() > 1;
             for (int i = 0; i < 100; i++) {
@@ -29,7 +29,7 @@ class LastWriteWinsTest {
             }
             Set<String> late = new HashSet<>();
             for (int i = 0; i < 100; i++) {
-                late.add(store.handle("a", read(1)).path("value").asText());
+                late.add(store.handle("a", read(1)).path("value").asString());
             }
             assertThat(late).hasSize(1).isSubsetOf("1", "2");
         }
@@ -79,7 +79,7 @@ class LastWriteWinsTest {
         for (int seed = 0; seed < 100; seed++) {
             Service store = new LastWriteWins(new Random(seed));
             store.handle("a", write(1, 1));
-            missed |= store.handle("a", read(1)).path("code").intValue() == 20;
+            missed |= store.handle("a", read(1)).path("code").intValue(0) == 20;
         }
         assertThat(missed).isTrue();
     }
@@ -91,10 +91,10 @@ class LastWriteWinsTest {
             Service store = new LastWriteWins(new Random(seed));
             store.handle("a", write(1, 0));
             meet(store);
-            boolean one = store.handle("a", cas(1, 0, 1)).path("type").asText().equals("cas_ok");
-            boolean other = store.handle("b", cas(1, 0, 2)).path("type").asText().equals("cas_ok");
+            boolean one = store.handle("a", cas(1, 0, 1)).path("type").asString().equals("cas_ok");
+            boolean other = store.handle("b", cas(1, 0, 2)).path("type").asString().equals("cas_ok");
             meet(store);
-            int left = store.handle("a", read(1)).path("value").intValue();
+            int left = store.handle("a", read(1)).path("value").intValue(0);
             assertThat(left).isIn(1, 2);
             both |= one && other;
         }
@@ -111,7 +111,7 @@ class LastWriteWinsTest {
                 store.handle("a", write(1, value));
             }
             meet(store);
-            earlierWon |= store.handle("a", read(1)).path("value").intValue() < 3;
+            earlierWon |= store.handle("a", read(1)).path("value").intValue(0) < 3;
         }
         assertThat(earlierWon).isTrue();
     }

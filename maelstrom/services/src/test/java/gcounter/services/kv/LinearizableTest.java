@@ -7,11 +7,11 @@ import static gcounter.services.kv.Bodies.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code lin-kv}: a store that keeps no state but the newest. */
 class LinearizableTest {
@@ -33,9 +33,9 @@ class LinearizableTest {
     void aMissingKeyIsError20() throws ServiceException {
         for (ObjectNode request : new ObjectNode[] {read(1), cas(1, 2, 3)}) {
             ObjectNode answer = ask(request);
-            assertThat(answer.path("type").asText()).isEqualTo("error");
+            assertThat(answer.path("type").asString()).isEqualTo("error");
             assertThat(answer.path("code").intValue()).isEqualTo(20);
-            assertThat(answer.path("text").asText()).isNotBlank();
+            assertThat(answer.path("text").asString()).isNotBlank();
         }
     }
 
@@ -45,7 +45,7 @@ class LinearizableTest {
         assertThat(ask(cas(1, 10, 11))).isEqualTo(body("{'type':'cas_ok'}"));
         ObjectNode answer = ask(cas(1, 10, 12));
         assertThat(answer.path("code").intValue()).isEqualTo(22);
-        assertThat(answer.path("text").asText()).contains("10", "11");
+        assertThat(answer.path("text").asString()).contains("10", "11");
         assertThat(ask(read(1)).path("value").intValue()).isEqualTo(11);
     }
 

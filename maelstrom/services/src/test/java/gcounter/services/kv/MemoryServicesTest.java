@@ -3,20 +3,20 @@ package gcounter.services.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.services.message.Message;
+import gcounter.testkit.BadJson;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class MemoryServicesTest {
     private final MemoryServices services = new MemoryServices(new Random(1));
 
-    private JsonNode ask(String service, String body) throws JsonProcessingException {
+    private JsonNode ask(String service, String body) {
         Message answer = services.answer(new Message("n1", service, "", body.replace('\'', '"').getBytes(UTF_8)));
         assertThat(answer.src()).isEqualTo(service);
         assertThat(answer.dest()).isEqualTo("n1");
@@ -26,6 +26,18 @@ class MemoryServicesTest {
     @Test
     void offersMaelstromsFour() {
         assertThat(services.names()).containsExactlyInAnyOrder("seq-kv", "lin-kv", "lww-kv", "lin-tso");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"seq-kv", "lin-kv", "lww-kv", "lin-tso"})
+    void anyFieldMayHaveAnyValue(String service) {
+        String cas = """
+                {"type":"cas","msg_id":1,"key":"a","from":1,"to":2,"create_if_not_exists":true,"keys":{"k":1}}""";
+        ask(service, "{'type':'write','key':'a','value':0}");
+        for (String body : BadJson.all(cas)) {
+            Message answer = services.answer(new Message("n1", service, "", body.getBytes(UTF_8)));
+            assertThat(answer.type()).as(body).isIn("cas_ok", "error");
+        }
     }
 
     @Test

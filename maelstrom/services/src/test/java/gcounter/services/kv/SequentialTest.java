@@ -4,13 +4,13 @@ import static gcounter.services.kv.Bodies.cas;
 import static gcounter.services.kv.Bodies.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ticker;
 import gcounter.services.message.Staleness;
 import java.time.Duration;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the stale values that {@code seq-kv} may return, with examples and against the model {@link RingOfStates}. */
 class SequentialTest {
@@ -26,7 +26,7 @@ class SequentialTest {
     }
 
     private String type(String client, ObjectNode body) throws ServiceException {
-        return store.handle(client, body).path("type").asText();
+        return store.handle(client, body).path("type").asString();
     }
 
     @Test
@@ -233,7 +233,7 @@ class SequentialTest {
                 store.handle("a", write(2, other));
             }
             store.handle("a", write(1, 1));
-            if (store.handle("b", cas(1, 0, 2)).path("code").intValue() == 22) {
+            if (store.handle("b", cas(1, 0, 2)).path("code").intValue(0) == 22) {
                 failed++;
                 assertThat(read("b", 1)).isEqualTo(1);
                 assertThat(read("b", 2)).isEqualTo(29);

@@ -59,8 +59,8 @@ final class StaleAnswer {
         return trace.sentDuring(call).stream().filter(request -> request.type().equals("read"))
                 .flatMap(request -> request.replies().stream())
                 .filter(answer -> answer.isStale() && answer.id() < call.reply().id() && answer.isDelivered())
-                .filter(answer -> answer.field("value").asLong() == call.value())
-                .filter(answer -> read.isOffBy(answer.message().newest().asLong() - call.value()))
+                .filter(answer -> answer.field("value").asLong(0) == call.value())
+                .filter(answer -> read.isOffBy(answer.message().newest().asLong(0) - call.value()))
                 .findFirst().map(stale -> cause(trace.store(), List.of(), stale, read));
     }
 

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
@@ -14,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Builds the lines of evidence from messages and events. Stateless. */
 final class Steps {

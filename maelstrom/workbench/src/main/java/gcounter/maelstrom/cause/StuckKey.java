@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.ClientCall;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Evidence that an operation failed because every CAS on one key fails from some write on. For example, n0 takes a lock

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cluster.net.Rewind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Excuses a low read that the store caused: its node got {@link Rewind}s after the operation that set the bound, and

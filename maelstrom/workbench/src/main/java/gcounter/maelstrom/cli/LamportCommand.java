@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.console.Text;
 import gcounter.maelstrom.report.lamport.Excerpt;
@@ -29,6 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JacksonException;
 
 /** {@code maelstrom lamport}: draws messages of a stored test. Main thread. */
 @Command(name = "lamport", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
@@ -147,7 +147,7 @@ final class LamportCommand implements Callable<Integer> {
     private <T> T read(Path file, Reader<T> reader) {
         try {
             return reader.read(file);
-        } catch (JsonProcessingException | CharacterCodingException e) {
+        } catch (JacksonException | CharacterCodingException e) {
             throw new OptionRules.InvalidOptionException("'" + file
                     + "' is damaged: it has a line that is not JSON in UTF-8.");
         } catch (NoSuchFileException e) {

@@ -1,15 +1,13 @@
 package gcounter.maelstrom.console;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import gcounter.services.json.Json;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes {@code live.jsonl}, from which other processes follow a running test. The first line has the options, a line
@@ -23,7 +21,6 @@ public final class LiveFile implements AutoCloseable {
     /** The field that marks the last line. Its value says why there are no results, or is empty. */
     public static final String END = "end";
 
-    private final ObjectMapper json = new ObjectMapper();
     private final Writer out;
     private volatile String reason = "";
 
@@ -58,10 +55,8 @@ public final class LiveFile implements AutoCloseable {
     /** A disk that is full must not end the test: the file just ends early. */
     private void write(Object line) {
         try {
-            out.write(json.writeValueAsString(line) + "\n");
+            out.write(Json.MAPPER.writeValueAsString(line) + "\n");
             out.flush();
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
         } catch (IOException e) {
             // Ignored: if the disk is full, writing the results fails too and reports it.
         }

@@ -1,41 +1,37 @@
 package gcounter.maelstrom.results;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.services.json.Json;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the records of the results to JSON and back. Reading ignores unknown keys, and nulls in lists and maps.
- * Stateless.
+ * It throws a {@code JacksonException} for a wrong value. Stateless.
  */
 public final class ResultsJson {
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
+    private static final JsonMapper MAPPER = Json.MAPPER.rebuild()
             .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
-            .defaultPropertyInclusion(
-                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
-            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.SKIP))
-            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+            .changeDefaultPropertyInclusion(inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
+            .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.SKIP))
+            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE))
+            .enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
             .build();
 
     private ResultsJson() {
     }
 
     /** Formats a record as indented JSON. */
-    public static String text(Record results) throws JsonProcessingException {
+    public static String text(Record results) {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));
-        return MAPPER.writer(printer).writeValueAsString(results);
+        return MAPPER.writer().with(printer).writeValueAsString(results);
     }
 
     /** Converts a record to a tree, for code that treats all keys alike. */
@@ -43,11 +39,11 @@ public final class ResultsJson {
         return MAPPER.valueToTree(results);
     }
 
-    public static <T extends Record> T read(JsonNode tree, Class<T> type) throws JsonProcessingException {
+    public static <T extends Record> T read(JsonNode tree, Class<T> type) {
         return MAPPER.treeToValue(tree, type);
     }
 
-    public static <T extends Record> T read(String text, Class<T> type) throws JsonProcessingException {
+    public static <T extends Record> T read(String text, Class<T> type) {
         return MAPPER.readValue(text, type);
     }
 }

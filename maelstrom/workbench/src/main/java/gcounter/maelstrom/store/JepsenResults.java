@@ -1,8 +1,5 @@
 package gcounter.maelstrom.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.lab.program.Conditions;
 import gcounter.maelstrom.check.LatencySummary;
 import gcounter.maelstrom.results.LatencyResult;
@@ -18,6 +15,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads a test of Jepsen's Maelstrom, and gives it the shape of {@code results.json}. The verdict and the counts come
@@ -80,12 +81,12 @@ public final class JepsenResults {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 JsonNode event = EdnReader.read(line);
                 boolean isOfClient = event.path("process").isNumber();
-                if (isOfClient && !event.path("final?").booleanValue()) {
+                if (isOfClient && !event.path("final?").booleanValue(false)) {
                     take(event);
                 }
                 number++;
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | JacksonException e) {
             throw new NotATestException("'" + file + "' is damaged in its line " + number);
         } catch (IOException e) {
             throw new NotATestException("'" + file + "' can't be read: " + FileErrors.describe(e));
@@ -96,7 +97,7 @@ public final class JepsenResults {
     private void take(JsonNode event) {
         long time = event.path("time").longValue();
         long process = event.path("process").longValue();
-        String type = event.path("type").asText();
+        String type = event.path("type").stringValue();
         if (invoked == 0) {
             start = time;
         }
@@ -115,7 +116,7 @@ public final class JepsenResults {
             throw new IllegalArgumentException("no operation is open");
         }
         if (type.equals("ok") && began - start >= settings.warmUp() * NANOS) {
-            latencies.record(event.path("f").asText().equals("add"), time - began);
+            latencies.record(event.path("f").asString("").equals("add"), time - began);
         }
     }
 

@@ -1,22 +1,21 @@
 package gcounter.maelstrom.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.console.LiveFile;
+import gcounter.services.json.Json;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads a test's {@code live.jsonl}, as a whole or as it grows. One thread. */
 public final class LiveLog {
     /** The most bytes that one call reads. */
     private static final int LONGEST = 1 << 24;
     private static final long DEAD_MILLIS = 10_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path file;
     private long position;
@@ -67,9 +66,9 @@ public final class LiveLog {
     /** Parses a line. Returns a missing node if it is not valid JSON. */
     public static JsonNode parse(String line) {
         try {
-            return JSON.readTree(line);
-        } catch (JsonProcessingException e) {
-            return JSON.missingNode();
+            return Json.MAPPER.readTree(line);
+        } catch (JacksonException e) {
+            return Json.MAPPER.missingNode();
         }
     }
 
@@ -85,19 +84,19 @@ public final class LiveLog {
     /** The last line so far, or a missing node. */
     public static JsonNode last(Path directory) {
         List<JsonNode> lines = all(directory);
-        return lines.isEmpty() ? JSON.missingNode() : lines.get(lines.size() - 1);
+        return lines.isEmpty() ? Json.MAPPER.missingNode() : lines.get(lines.size() - 1);
     }
 
     /** The time series of a field while clients sent operations, as two rows: seconds and values. */
     public static double[][] figures(Path directory, String name) {
         List<JsonNode> lines = all(directory).stream()
-                .filter(line -> line.path("phase").asText("-").isEmpty() && line.path(name).isNumber()).toList();
-        return new double[][] {lines.stream().mapToDouble(line -> line.path("seconds").doubleValue()).toArray(),
-            lines.stream().mapToDouble(line -> line.path(name).doubleValue()).toArray()};
+                .filter(line -> line.path("phase").asString("-").isEmpty() && line.path(name).isNumber()).toList();
+        return new double[][] {lines.stream().mapToDouble(line -> line.path("seconds").doubleValue(0)).toArray(),
+            lines.stream().mapToDouble(line -> line.path(name).doubleValue(Double.NaN)).toArray()};
     }
 
     /** The latest progress line of a running test. */
     public static String progress(Path directory) {
-        return last(directory).path("text").asText("starting");
+        return last(directory).path("text").asString("starting");
     }
 }

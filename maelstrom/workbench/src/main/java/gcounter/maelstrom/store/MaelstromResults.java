@@ -1,13 +1,13 @@
 package gcounter.maelstrom.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.edn.EdnWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes {@code results.edn}, Maelstrom's file of results. {@link StoredResults} reads it. Stateless. */
 public final class MaelstromResults {

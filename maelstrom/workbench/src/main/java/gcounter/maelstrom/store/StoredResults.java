@@ -1,19 +1,11 @@
 package gcounter.maelstrom.store;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
-import com.fasterxml.jackson.core.filter.TokenFilter;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.edn.EdnReader;
 import gcounter.services.flags.FileErrors;
+import gcounter.services.json.Json;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -24,6 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.filter.FilteringParserDelegate;
+import tools.jackson.core.filter.TokenFilter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The one reader of stored results: {@code results.json} of every release, for tests and loads, and Maelstrom's
@@ -39,7 +39,6 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
     /** What is known of a test whose results can't be read. */
     public static final StoredResults NONE = new StoredResults(TestResults.NONE, "", Map.of(), Map.of());
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String VERDICT = "valid?";
     private static final String WORKLOAD = "workload";
     private static final String OPTIONS = "test";
@@ -92,20 +91,20 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
     }
 
     private static ObjectNode parseJson(Path file, String name, TokenFilter filter) throws NotATestException {
-        try (JsonParser parser = new FilteringParserDelegate(JSON.createParser(file.toFile()), filter,
+        try (JsonParser parser = new FilteringParserDelegate(Json.MAPPER.createParser(file.toFile()), filter,
                 TokenFilter.Inclusion.INCLUDE_ALL_AND_PATH, true)) {
-            JsonNode value = JSON.readTree(parser);
+            JsonNode value = Json.MAPPER.readTree(parser);
             if (value instanceof ObjectNode tree && tree.has(VERDICT) && tree.path(OPTIONS).isObject()) {
                 return tree;
             }
             throw new NotATestException(name + " does not hold a test's results");
         } catch (StreamConstraintsException e) {
             throw new NotATestException(name + " has a value that is too long or too deeply nested");
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw new NotATestException(name + " can't be read: " + FileErrors.describe(e.getCause()));
+        } catch (JacksonException e) {
             throw new NotATestException(name + " ends early or is not JSON, as its line " + e.getLocation().getLineNr()
                     + " shows");
-        } catch (IOException e) {
-            throw new NotATestException(name + " can't be read: " + FileErrors.describe(e));
         }
     }
 
@@ -128,14 +127,14 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
     private static TestResults bind(JsonNode tree, String name) throws NotATestException {
         try {
             return ResultsJson.read(tree, TestResults.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new NotATestException(name + " does not hold a test's results: " + keys(e) + " has a wrong value");
         }
     }
 
-    private static String keys(JsonProcessingException failure) {
-        if (failure instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
-            return mapping.getPath().stream().map(JsonMappingException.Reference::getFieldName)
+    private static String keys(JacksonException failure) {
+        if (!failure.getPath().isEmpty()) {
+            return failure.getPath().stream().map(JacksonException.Reference::getPropertyName)
                     .filter(Objects::nonNull).collect(Collectors.joining(" ", "'", "'"));
         }
         return "a key";
@@ -157,22 +156,20 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
     /** The first check with the test's verdict has the reason. Maelstrom's checks give none. */
     private static String reason(JsonNode tree) {
         JsonNode verdict = tree.path(VERDICT);
-        if (verdict.booleanValue()) {
+        if (verdict.booleanValue(false)) {
             return "";
         }
-        if (tree.path("partial").booleanValue() && !verdict.isBoolean()) {
+        if (tree.path("partial").booleanValue(false) && !verdict.isBoolean()) {
             return "It was interrupted.";
         }
         return tree.propertyStream().filter(check -> verdict.equals(check.getValue().get(VERDICT))).findFirst()
                 .map(check -> check.getValue().path(REASON)
-                        .asText("The check '" + check.getKey() + "' did not pass: see results.edn."))
+                        .asString("The check '" + check.getKey() + "' did not pass: see results.edn."))
                 .orElse("");
     }
 
     private static void collect(String name, JsonNode node, Map<String, Double> figures) {
-        if (node.isNumber()) {
-            figures.put(name, node.doubleValue());
-        }
+        node.doubleValueOpt().ifPresent(number -> figures.put(name, number));
         node.properties().forEach(field -> collect(name + " " + field.getKey(), field.getValue(), figures));
     }
 
@@ -187,7 +184,7 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
         if (value.isNull() || value.isArray() && value.isEmpty()) {
             return "none";
         }
-        return value.isArray() ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "))
-                : value.asText().replaceAll("\\.0$", "");
+        return value.isArray() ? value.valueStream().map(word -> word.asString("")).collect(Collectors.joining(" "))
+                : value.asString("").replaceAll("\\.0$", "");
     }
 }

@@ -2,14 +2,15 @@ package gcounter.maelstrom.store;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.services.message.Message;
 import gcounter.services.message.Names;
 import gcounter.services.message.Staleness;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A message with the times at which it was sent and arrived, in microseconds since the test began. It is one line of
@@ -25,8 +26,12 @@ public record TimedMessage(long id, String src, String dest, @JsonRawValue Strin
                            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> dropped,
                            @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode newest,
                            @JsonInclude(JsonInclude.Include.NON_NULL) JsonNode seen) {
+    /** Rejects the nulls of a damaged file. */
     public TimedMessage {
-        dropped = dropped == null ? List.of() : dropped;
+        Objects.requireNonNull(src);
+        Objects.requireNonNull(dest);
+        received = List.copyOf(received);
+        dropped = dropped == null ? List.of() : List.copyOf(dropped);
     }
 
     /** A message that is not a stale answer. */

@@ -1,12 +1,5 @@
 package gcounter.maelstrom.sweep;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import com.google.common.base.Joiner;
 import gcounter.lab.document.text.Spreadsheet;
 import java.math.BigDecimal;
@@ -18,6 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvSchema;
+import tools.jackson.dataformat.csv.CsvWriteFeature;
 
 /**
  * Renders {@code sweep.csv}. Main thread.
@@ -28,11 +27,11 @@ record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
     /** Every line ends with these, even if no test measured them. */
     private static final List<SweepFigure> LAST = List.of(SweepFigure.ADD_P50, SweepFigure.ADD_P99);
     private static final ObjectWriter CSV = new CsvMapper().writer()
-            .with(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
-            .with(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN);
+            .with(CsvWriteFeature.STRICT_CHECK_FOR_QUOTING)
+            .with(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN);
 
     /** Returns a line for each test, in the order in which they ran. */
-    String text() throws JsonProcessingException {
+    String text() {
         List<Map<String, Object>> rows = new ArrayList<>();
         tests.forEach((point, figures) -> {
             Map<String, Object> row = new LinkedHashMap<>();

@@ -1,7 +1,5 @@
 package gcounter.maelstrom.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import gcounter.lab.experiment.ExperimentException;
@@ -24,6 +22,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The files of a sweep: its grid, and a directory for each test. A test's results are copied to the top of its
@@ -73,15 +74,15 @@ public record SweepDirectory(Path directory) {
     boolean holds(Grid grid) {
         try {
             return identity(Files.readString(gridFile())).equals(identity(text(grid, null)));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             return false;
         }
     }
 
     /** Leaves out the number of rounds, and masks the password that a grid of 1.14.0 may have. */
-    private static JsonNode identity(String text) throws IOException {
+    private static JsonNode identity(String text) {
         ObjectNode grid = SweepJson.MAPPER.readValue(text, ObjectNode.class);
-        List<String> flags = grid.path("flags").valueStream().map(JsonNode::asText).toList();
+        List<String> flags = grid.path("flags").valueStream().map(JsonNode::asString).toList();
         grid.set("flags", SweepJson.MAPPER.valueToTree(Secrets.maskPassword(flags)));
         return grid.without(List.of("repetitions", "budget"));
     }

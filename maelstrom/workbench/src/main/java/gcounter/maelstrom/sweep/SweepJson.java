@@ -1,17 +1,17 @@
 package gcounter.maelstrom.sweep;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import java.io.IOException;
+import gcounter.services.json.Json;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** The JSON mapper for a sweep's files. It writes a figure that is not finite as null. Stateless. */
 final class SweepJson {
-    private static final JsonSerializer<Double> FIGURES = new JsonSerializer<>() {
+    private static final ValueSerializer<Double> FIGURES = new ValueSerializer<>() {
         @Override
-        public void serialize(Double value, JsonGenerator out, SerializerProvider provider) throws IOException {
+        public void serialize(Double value, JsonGenerator out, SerializationContext context) {
             if (!Double.isFinite(value)) {
                 out.writeNull();
             } else {
@@ -19,8 +19,9 @@ final class SweepJson {
             }
         }
     };
-    static final ObjectMapper MAPPER = new ObjectMapper().registerModule(new SimpleModule()
-            .addSerializer(double.class, FIGURES).addSerializer(Double.class, FIGURES));
+    static final JsonMapper MAPPER = Json.MAPPER.rebuild()
+            .addModule(new SimpleModule().addSerializer(double.class, FIGURES).addSerializer(Double.class, FIGURES))
+            .build();
 
     private SweepJson() {
     }

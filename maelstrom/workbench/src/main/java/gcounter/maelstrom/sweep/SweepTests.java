@@ -1,6 +1,5 @@
 package gcounter.maelstrom.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Stacks;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the tests of a sweep, each in a process of its own: a workbench, or Jepsen's Maelstrom. Main thread. */
 public final class SweepTests {

@@ -79,7 +79,7 @@ record Entry(String path, String time, State state, String remark, String node, 
         if (!LiveLog.isOver(directory)) {
             return of(path, State.RUNNING, "", options);
         }
-        String reason = LiveLog.last(directory).path(LiveFile.END).asText();
+        String reason = LiveLog.last(directory).path(LiveFile.END).asString("");
         return of(path, State.NO_RESULTS, reason.isEmpty() ? "it was interrupted" : reason, options);
     }
 

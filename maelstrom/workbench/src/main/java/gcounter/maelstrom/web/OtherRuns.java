@@ -1,6 +1,5 @@
 package gcounter.maelstrom.web;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TestDirectory;
@@ -11,6 +10,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Renders the lists of sweeps and benchmark runs. They are short, so they have no cache and no paging. */
 record OtherRuns(TestIndex store) {
@@ -39,7 +39,7 @@ record OtherRuns(TestIndex store) {
     }
 
     private Html benchmark(Path run) {
-        return row(run, List.of(read(run.resolve("results.environment.json")).path("command").asText()));
+        return row(run, List.of(read(run.resolve("results.environment.json")).path("command").asString("")));
     }
 
     private Html row(Path directory, List<?> cells) {

@@ -1,12 +1,12 @@
 package gcounter.maelstrom.web;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.check.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The cells of a sweep in the list. Immutable.
@@ -18,12 +18,13 @@ import java.util.stream.Collectors;
 record SweepRow(JsonNode grid, JsonNode results, long done) {
     /** Returns the progress, the worst verdict of a test, and the result. */
     List<Object> cells() {
-        return List.of(progress(), verdict(), (results.path("partial").booleanValue() ? "Partial. " : "") + result());
+        boolean isPartial = results.path("partial").booleanValue(false);
+        return List.of(progress(), verdict(), (isPartial ? "Partial. " : "") + result());
     }
 
     /** A search and a budget leave the number of tests open. */
     private String progress() {
-        long planned = grid.path("repetitions").longValue() * grid.path("series").size() * grid.path("rates").size();
+        long planned = grid.path("repetitions").longValue(0) * grid.path("series").size() * grid.path("rates").size();
         boolean isOpen = grid.has("find-knee") || grid.has("budget") || done > planned || planned == 0;
         return done + (isOpen ? "" : " of " + planned) + " done";
     }
@@ -36,22 +37,22 @@ record SweepRow(JsonNode grid, JsonNode results, long done) {
     }
 
     private static Verdict verdict(JsonNode curve) {
-        return curve.path("steps").valueStream().map(step -> Verdict.ofLabel(step.path("valid").asText()))
+        return curve.path("steps").valueStream().map(step -> Verdict.ofLabel(step.path("valid").asString("")))
                 .reduce(Verdict.VALID, Verdict::and);
     }
 
     private String result() {
         String answers = results.path("answers").valueStream()
-                .map(answer -> answer.asText().replaceFirst("\\. .*", ".")).collect(Collectors.joining("; "));
+                .map(answer -> answer.asString("").replaceFirst("\\. .*", ".")).collect(Collectors.joining("; "));
         return !answers.isEmpty() ? answers : results.path("curves").valueStream()
-                .map(curve -> curve.path("series").asText() + ": " + knee(curve)).collect(Collectors.joining("; "));
+                .map(curve -> curve.path("series").asString("") + ": " + knee(curve)).collect(Collectors.joining("; "));
     }
 
     /** Up to 1.14.0, the results do not say whether the true knee may be higher. */
     private static String knee(JsonNode curve) {
         JsonNode knee = curve.path("knee");
-        if (curve.path("says").isTextual()) {
-            return curve.path("says").asText();
+        if (curve.path("says").isString()) {
+            return curve.path("says").asString("");
         }
         if (!knee.isNumber()) {
             return verdict(curve) == Verdict.VALID ? "no knee" : verdict(curve).remark();

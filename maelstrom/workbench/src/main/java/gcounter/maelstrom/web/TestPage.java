@@ -1,7 +1,5 @@
 package gcounter.maelstrom.web;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.check.StatsResult;
@@ -16,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Renders the page of one test: live charts while it runs, and its report or its figures afterwards. */
 final class TestPage {

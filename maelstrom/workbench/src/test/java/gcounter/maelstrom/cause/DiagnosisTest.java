@@ -1,8 +1,8 @@
 package gcounter.maelstrom.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
@@ -15,6 +15,7 @@ import gcounter.maelstrom.results.CauseResult.Step;
 import gcounter.maelstrom.results.TestResults;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TimedMessage;
+import gcounter.testkit.BadJson;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +24,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** A node with one mistake gets its own cause, and never another one. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -48,6 +52,18 @@ class DiagnosisTest {
 
     private static List<Mistake> mistakes() {
         return TestSize.sample(6, List.of(Mistake.values()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void anyFieldOfAMessageMayHaveAnyValue(Mistake mistake) throws IOException {
+        long seed = Long.getLong("seed", System.nanoTime());
+        Random random = new Random(seed);
+        Simulation simulation = new Simulation(Setup.of(1, mistake));
+        simulation.run();
+        UnaryOperator<String> damage = body -> random.nextInt(4) == 0 ? BadJson.withOddValue(body, random) : body;
+
+        assertThatCode(() -> simulation.diagnoseWithBodies(damage)).as("-Dseed=" + seed).doesNotThrowAnyException();
     }
 
     /** Small deltas and concurrent clients may hide a mistake, but they must not make it look like another. */

@@ -5,7 +5,6 @@ import static gcounter.maelstrom.cause.ModelNode.cas;
 import static gcounter.maelstrom.cause.ModelNode.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.CauseResult;
@@ -15,6 +14,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Each node here has a bug, and its messages resemble those of a known mistake that it does not make. */
 @Execution(ExecutionMode.CONCURRENT)

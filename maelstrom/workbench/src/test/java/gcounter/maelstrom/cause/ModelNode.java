@@ -1,9 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A node of any {@link Design} that makes any {@link Mistake}s, or none. It runs in a {@link Simulation}, or as a
@@ -91,13 +91,13 @@ public final class ModelNode {
     /** @throws IllegalStateException if the node crashes */
     void handle(JsonNode message) {
         JsonNode body = message.path("body");
-        String src = message.path("src").asText();
+        String src = message.path("src").asString();
         if (blocked != null && src.startsWith("c")) {
             blocked.add(message);
             return;
         }
         Consumer<ObjectNode> reply = answer -> send(src, answer.set("in_reply_to", body.path("msg_id")));
-        switch (body.path("type").asText()) {
+        switch (body.path("type").asString()) {
             case "init" -> init(body, reply);
             case "add" -> add(body.path("delta").asLong(), reply);
             case "read" -> read(value -> reply.accept(body("read_ok").put("value", value)));
@@ -125,8 +125,8 @@ public final class ModelNode {
     }
 
     private void init(JsonNode body, Consumer<ObjectNode> reply) {
-        name = body.path("node_id").asText();
-        body.path("node_ids").forEach(node -> peers.add(node.asText()));
+        name = body.path("node_id").asString();
+        body.path("node_ids").forEach(node -> peers.add(node.asString()));
         peers.remove(name);
         Runnable ready = () -> {
             reply.accept(body("init_ok"));
@@ -459,7 +459,7 @@ public final class ModelNode {
     }
 
     static boolean isOk(JsonNode answer) {
-        return answer.path("type").asText().endsWith("_ok");
+        return answer.path("type").asString().endsWith("_ok");
     }
 
     static ObjectNode write(String key, long value) {

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cause.trace.Trace;
 import gcounter.maelstrom.check.AvailabilityResult;
 import gcounter.maelstrom.check.OutcomeChecks;
@@ -57,7 +56,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Runs {@link ModelNode}s with the workbench's network, store, clients, faults and checks, but on a fake clock and
@@ -209,6 +210,18 @@ final class Simulation implements NodeControl {
         List<TimedMessage> messages = new ArrayList<>(journal());
         messages.add(new TimedMessage(messages.size(), "n1", "n0", body, time, List.of(time), List.of()));
         return diagnosis(messages).map(Diagnosis::search);
+    }
+
+    /** Searches the journal, as if the nodes had sent other bodies to each other and to the stores. */
+    Optional<CauseResult> diagnoseWithBodies(UnaryOperator<String> change) {
+        List<TimedMessage> messages = journal().stream().map(message -> nodes.contains(message.src())
+                ? withBody(message, change.apply(message.body())) : message).toList();
+        return diagnosis(messages).map(Diagnosis::search);
+    }
+
+    private static TimedMessage withBody(TimedMessage message, String body) {
+        return new TimedMessage(message.id(), message.src(), message.dest(), body, message.sent(), message.received(),
+                message.dropped());
     }
 
     private boolean hasCrashed() {

@@ -2,7 +2,6 @@ package gcounter.maelstrom.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import gcounter.maelstrom.cluster.net.Rewind;
 import gcounter.maelstrom.workload.Outcome;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
@@ -12,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.StringNode;
 
 class WorkloadCheckTest {
     private final Timeline timeline = new Timeline();
@@ -84,7 +84,7 @@ class WorkloadCheckTest {
     @CsvSource({"n0, 5, 3, true", "n0, 5, 2, false", "n1, 5, 3, false", "n0, 7, 3, false", "n0, -2000, 3, false"})
     void onlyARewindThatExplainsALowReadExcusesIt(String node, long millis, double amount, boolean isExcused) {
         timeline.added(1, 9).answered(0, 9).answered(0, 6).finalRead(9);
-        Rewind rewind = new Rewind(node, TextNode.valueOf("counter"), TimeUnit.MILLISECONDS.toNanos(millis), amount);
+        Rewind rewind = new Rewind(node, StringNode.valueOf("counter"), TimeUnit.MILLISECONDS.toNanos(millis), amount);
         WorkloadResult result = new WorkloadCheck(List.of("n0", "n1"), RuleSet.ALL)
                 .check(timeline.history, unsolicited, new RewindExcuse(List.of(rewind), 0));
         assertThat(result.valid()).isEqualTo(Verdict.of(isExcused));

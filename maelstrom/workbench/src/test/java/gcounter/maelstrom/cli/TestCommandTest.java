@@ -2,7 +2,6 @@ package gcounter.maelstrom.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.check.Check;
 import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.cluster.fault.FaultKind;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.ObjectMapper;
 
 @Execution(ExecutionMode.CONCURRENT)
 class TestCommandTest {

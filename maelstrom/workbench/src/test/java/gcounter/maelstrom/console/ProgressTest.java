@@ -2,7 +2,6 @@ package gcounter.maelstrom.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import gcounter.testkit.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class ProgressTest {
     private static final ProgressSnapshot SNAPSHOT = new ProgressSnapshot("", 3, 12, 1400, 2, 3,

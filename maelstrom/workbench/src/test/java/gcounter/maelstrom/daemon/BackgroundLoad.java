@@ -1,7 +1,5 @@
 package gcounter.maelstrom.daemon;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
 import gcounter.maelstrom.cli.Main;
@@ -18,6 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The command {@code load} on a thread of its own, so that a test can do things to the cluster meanwhile. */
 final class BackgroundLoad implements AutoCloseable {

@@ -2,7 +2,6 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.maelstrom.cause.Mistake;
 import gcounter.maelstrom.cause.ModelNode;
 import gcounter.testkit.Jvm;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** Follows a cause from real processes to summary, results, report and diagram. {@code DiagnosisTest} has all kinds. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -34,8 +34,8 @@ class CauseIT extends WorkbenchTest {
         assertThat(run(Mistake.ANSWERS_INIT_TWICE)).isEqualTo(1);
         assertThat(workbench.verdict()).isEqualTo("Not valid: n0 answered init once more.");
         JsonNode cause = workbench.results().path("cause");
-        assertThat(cause.path("kind").asText()).isEqualTo("second-reply");
-        String text = cause.path("lines").valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"));
+        assertThat(cause.path("kind").asString()).isEqualTo("second-reply");
+        String text = cause.path("lines").valueStream().map(JsonNode::asString).collect(Collectors.joining("\n"));
         assertThat(text).startsWith("n0 answered init twice:");
         assertThat(workbench.out.toString()).contains(text, "lamport store/latest --cause");
         assertThat(workbench.execute("lamport", workbench.store().toString(), "--cause")).isZero();
@@ -50,7 +50,7 @@ class CauseIT extends WorkbenchTest {
     void whetherMaelstromIgnoresANodeThatAnswersInitTwiceIsARace() throws IOException {
         assertThat(run(Mistake.ANSWERS_INIT_TWICE, "--checks", "maelstrom")).isEqualTo(1);
         assertThat(workbench.verdict()).contains("Maelstrom may do so too").doesNotContain("Like Maelstrom");
-        assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("second-reply");
+        assertThat(workbench.results().at("/cause/kind").asString()).isEqualTo("second-reply");
     }
 
     @Test

@@ -2,8 +2,6 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.testkit.Thorough;
@@ -14,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The workload, the faults and the checks of the workbench with etcd as the store. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,7 +41,7 @@ class EtcdWorkbenchIT {
         try (EtcdMembers members = new EtcdMembers(3, directory)) {
             assertThat(run(members.flag())).as(() -> out + "\n" + err).isZero();
             JsonNode results = new ObjectMapper().readTree(directory.resolve("store/latest/results.json").toFile());
-            assertThat(results.path("test").path("kv").asText()).isEqualTo(members.flag());
+            assertThat(results.path("test").path("kv").asString()).isEqualTo(members.flag());
             assertThat(members.keys()).as("what it stored is erased").isZero();
         }
     }

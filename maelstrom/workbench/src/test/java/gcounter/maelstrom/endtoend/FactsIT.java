@@ -2,7 +2,6 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.testkit.Thorough;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The summary of a node whose mistake no rule knows. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -24,7 +24,7 @@ class FactsIT extends WorkbenchTest {
                 .containsSubsequence("gives up", "n0: ValueError: the third add", "node-logs/n0.log", "still here")
                 .doesNotContain("\u001b", "\u0007");
         assertThat(workbench.store().resolve("report.html")).content().contains("ValueError: the third add");
-        assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("unknown");
+        assertThat(workbench.results().at("/cause/kind").asString()).isEqualTo("unknown");
     }
 
     @Test
@@ -34,7 +34,7 @@ class FactsIT extends WorkbenchTest {
         assertThat(workbench.out.toString())
                 .containsSubsequence("cas k 0 → 1", "cas_ok", "has failed", "AssertionError: unexpected cas_ok");
         assertThat(workbench.out.toString() + workbench.err).containsOnlyOnce("AssertionError");
-        assertThat(workbench.results().at("/cause/kind").asText()).isEqualTo("unknown");
+        assertThat(workbench.results().at("/cause/kind").asString()).isEqualTo("unknown");
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.testkit.Thorough;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the faults on real processes. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -20,7 +20,7 @@ class FaultIT extends WorkbenchTest {
     private List<JsonNode> faults(String name) throws Exception {
         List<JsonNode> faults = new ArrayList<>();
         workbench.results().path("faults").forEach(fault -> {
-            if (fault.path("fault").textValue().equals(name)) {
+            if (fault.path("fault").stringValue().equals(name)) {
                 faults.add(fault);
             }
         });
@@ -41,7 +41,7 @@ class FaultIT extends WorkbenchTest {
                     .isGreaterThanOrEqualTo(kill.path("begin").doubleValue());
         });
         assertThat(results.path("nodes").has("crash")).isFalse();
-        String killed = faults("kill").get(0).path("nodes").get(0).textValue();
+        String killed = faults("kill").get(0).path("nodes").get(0).stringValue();
         assertThat(Files.readString(workbench.store().resolve("node-logs/" + killed + ".log")))
                 .contains("---- killed, and started again ");
     }
@@ -140,8 +140,8 @@ class FaultIT extends WorkbenchTest {
                 "--nemesis-interval", "0.5", "--seed", "3", "--node-count", "3", "--recovery-time", "0");
         Map<String, List<String>> broken = new TreeMap<>();
         workbench.results().path("faults").forEach(fault -> broken
-                .computeIfAbsent(fault.path("fault").textValue(), name -> new ArrayList<>())
-                .add(fault.path("kind").asText() + fault.path("nodes") + fault.path("drops")));
+                .computeIfAbsent(fault.path("fault").stringValue(), name -> new ArrayList<>())
+                .add(fault.path("kind").asString() + fault.path("nodes") + fault.path("drops")));
         return broken;
     }
 }

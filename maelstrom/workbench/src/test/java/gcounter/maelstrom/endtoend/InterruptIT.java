@@ -52,7 +52,7 @@ class InterruptIT extends WorkbenchTest {
             return 0;
         }
         try (Stream<Path> test = Files.list(tests)) {
-            return test.mapToLong(one -> LiveLog.last(one).path("ok").longValue()).sum();
+            return test.mapToLong(one -> LiveLog.last(one).path("ok").longValue(0)).sum();
         }
     }
 

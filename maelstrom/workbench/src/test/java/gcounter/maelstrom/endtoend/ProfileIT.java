@@ -57,9 +57,9 @@ class ProfileIT extends WorkbenchTest {
     @Test
     void recordsTheConditionsOfATest() throws Exception {
         assertThat(workbench.run("correct", "--java-opts=-Dsome=thing")).as(workbench.err.toString()).isZero();
-        assertThat(workbench.results().at("/conditions/JAVA_TOOL_OPTIONS").asText()).isEqualTo("-Dsome=***");
-        assertThat(workbench.results().at("/conditions/java-opts").asText()).isEqualTo("-Dsome=thing");
-        assertThat(workbench.results().at("/conditions/program-hash").asText()).hasSize(16);
+        assertThat(workbench.results().at("/conditions/JAVA_TOOL_OPTIONS").asString()).isEqualTo("-Dsome=***");
+        assertThat(workbench.results().at("/conditions/java-opts").asString()).isEqualTo("-Dsome=thing");
+        assertThat(workbench.results().at("/conditions/program-hash").asString()).hasSize(16);
     }
 
     @Test

@@ -2,8 +2,6 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
 import java.io.PrintWriter;
@@ -13,6 +11,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs our node under Jepsen's Maelstrom, if {@code -Dmaelstrom.real} has the absolute path of its launcher. */
 @EnabledIfSystemProperty(named = RealMaelstromIT.LAUNCHER, matches = ".+")

@@ -2,8 +2,6 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.results.ErrorCount;
 import gcounter.testkit.Await;
 import gcounter.testkit.Needs;
@@ -15,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the verdicts on real processes, each with a different mistake. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -55,7 +55,7 @@ class VerdictIT extends WorkbenchTest {
         assertThat(workbench.out.toString()).contains("node CPU").doesNotContain("\"valid?\"");
         assertThat(results.path("faults")).isNotEmpty();
         assertThat(results.path("test").path("seed").isIntegralNumber()).isTrue();
-        assertThat(results.path("version").asText()).isNotEmpty();
+        assertThat(results.path("version").asString()).isNotEmpty();
         assertThat(workbench.verdict()).startsWith("Valid:");
         assertThat(workbench.store().resolve("node-logs/n0.log")).exists();
         assertThat(Files.readAllLines(workbench.store().resolve("history.jsonl"))).hasSize(operations);
@@ -182,7 +182,7 @@ class VerdictIT extends WorkbenchTest {
     @Thorough
     void withoutAFinalReadThereIsNoVerdict() throws Exception {
         assertThat(workbench.run("falls-silent")).isEqualTo(2);
-        assertThat(workbench.results().path("valid?").textValue()).isEqualTo("unknown");
+        assertThat(workbench.results().path("valid?").stringValue()).isEqualTo("unknown");
         assertThat(workbench.verdict()).startsWith("Can't tell:").contains("final read");
     }
 
@@ -217,10 +217,10 @@ class VerdictIT extends WorkbenchTest {
         assertThat(workbench.out.toString()).containsOnlyOnce("enough is enough");
         assertThat(workbench.err.toString()).doesNotContain("enough is enough");
         assertThat(workbench.results().has("node-cpu")).isFalse();
-        assertThat(workbench.results().path("nodes").path("crash").path("stderr").get(0).textValue())
+        assertThat(workbench.results().path("nodes").path("crash").path("stderr").get(0).stringValue())
                 .isEqualTo("enough is enough");
         assertThat(Files.readString(workbench.store().resolve("node-logs/"
-                + workbench.results().path("nodes").path("crash").path("node").textValue() + ".log")))
+                + workbench.results().path("nodes").path("crash").path("node").stringValue() + ".log")))
                 .isEqualTo("enough is enough\n");
     }
 
@@ -242,8 +242,8 @@ class VerdictIT extends WorkbenchTest {
         List<String> asked = new ArrayList<>();
         for (String line : Files.readAllLines(workbench.store().resolve("history.jsonl"))) {
             JsonNode operation = JSON.readTree(line);
-            if (!operation.path("final").booleanValue()) {
-                boolean add = operation.path("f").textValue().equals("add");
+            if (!operation.path("final").booleanValue(false)) {
+                boolean add = operation.path("f").stringValue().equals("add");
                 asked.add(operation.path("intended") + (add ? " add " + operation.path("value") : " read"));
             }
         }

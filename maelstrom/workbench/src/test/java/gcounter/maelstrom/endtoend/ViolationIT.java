@@ -2,13 +2,13 @@ package gcounter.maelstrom.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.testkit.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests each check with a node that violates it and still ends with the right sum. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -30,7 +30,7 @@ class ViolationIT extends WorkbenchTest {
         JsonNode finding = workload.path(check);
         assertThat(finding.path("valid?").booleanValue()).isFalse();
         assertThat(finding.path("violation-count").intValue()).isPositive();
-        assertThat(finding.path("violations").get(0).path("what").textValue()).contains(words);
+        assertThat(finding.path("violations").get(0).path("what").stringValue()).contains(words);
         assertThat(workload.path("errors")).isEmpty();
         assertThat(summary()).contains("Maelstrom's own check, of the final reads, passed.", "use --checks maelstrom.");
     }
@@ -41,7 +41,7 @@ class ViolationIT extends WorkbenchTest {
         assertThat(workbench.verdict()).startsWith("Not valid:")
                 .contains("had been acknowledged before it began");
         JsonNode violation = workbench.results().path("workload").path("stale-reads").path("violations").get(0);
-        assertThat(violation.path("against").path("f").textValue()).isEqualTo("add");
+        assertThat(violation.path("against").path("f").stringValue()).isEqualTo("add");
         assertThat(violation.path("around")).isNotEmpty();
     }
 

@@ -1,7 +1,5 @@
 package gcounter.maelstrom.endtoend;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Await;
 import gcounter.testkit.Jvm;
@@ -17,6 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Runs the workbench in this JVM against test nodes, and finds the processes that it may have left. Each has
@@ -81,8 +81,8 @@ final class Workbench {
     private boolean cameToLittle() {
         try {
             JsonNode stats = results().path("stats");
-            return stats.path("ok-count").intValue() < FEW && stats.path("info-count").intValue() == 0
-                    && results().path("rate").path("asked").doubleValue() > 0;
+            return stats.path("ok-count").intValue(0) < FEW && stats.path("info-count").intValue(0) == 0
+                    && results().path("rate").path("asked").doubleValue(0) > 0;
         } catch (IOException e) {
             return false; // there are none
         }
@@ -119,7 +119,7 @@ final class Workbench {
     }
 
     JsonNode results() throws IOException {
-        return new ObjectMapper().readTree(store().resolve("results.json").toFile());
+        return new ObjectMapper().readTree(Files.readAllBytes(store().resolve("results.json")));
     }
 
     /** The verdict of the last summary on stdout. */

@@ -1,7 +1,5 @@
 package gcounter.maelstrom.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.HostAndPort;
 import gcounter.services.Fixtures;
 import java.io.BufferedReader;
@@ -21,6 +19,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Fake nodes that share one counter, and mishandle some adds at random. */
 final class FlakyNodes implements Closeable {
@@ -85,7 +85,7 @@ final class FlakyNodes implements Closeable {
     /** The bodies of the answers; an empty one for the connection's end. */
     private synchronized List<String> answers(JsonNode body) {
         String ok = "\"type\":\"add_ok\"";
-        switch (body.path("type").asText()) {
+        switch (body.path("type").asString()) {
             case "ping" -> {
                 return List.of("\"type\":\"pong\"");
             }
@@ -111,7 +111,7 @@ final class FlakyNodes implements Closeable {
     }
 
     private List<String> add(JsonNode body, String... answers) {
-        if (keys.add(body.path("key").asText()) || !knowsKeys) {
+        if (keys.add(body.path("key").asString()) || !knowsKeys) {
             total += body.path("delta").asLong();
         }
         return List.of(answers);

@@ -2,8 +2,6 @@ package gcounter.maelstrom.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.endtoend.ClassPathNode;
 import gcounter.testkit.Needs;
@@ -19,6 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** People's scripts read results.json: a test leaves each field that the released version left. */
 @Thorough

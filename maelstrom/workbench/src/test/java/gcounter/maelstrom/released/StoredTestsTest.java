@@ -2,8 +2,6 @@ package gcounter.maelstrom.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.results.LoadResults;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.ObjectMapper;
 
 /** The tests and sweeps that the released version stored still open. */
 @ParameterizedClass
@@ -85,7 +85,7 @@ class StoredTestsTest {
         try (JsonParser parser = new ObjectMapper().createParser(json)) {
             while (parser.nextToken() != null) {
                 if (parser.currentToken().isScalarValue()) {
-                    values.put(parser.getParsingContext().pathAsPointer().toString(), parser.getText());
+                    values.put(parser.streamReadContext().pathAsPointer().toString(), parser.getString());
                 }
             }
         }

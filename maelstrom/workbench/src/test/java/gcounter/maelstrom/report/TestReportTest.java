@@ -3,8 +3,6 @@ package gcounter.maelstrom.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.document.Page;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.results.ResultsJson;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Execution(ExecutionMode.CONCURRENT)
 class TestReportTest {
@@ -82,7 +82,7 @@ class TestReportTest {
         assertThat(html).contains("A &lt;read&gt; went down.", ">majority<", "0.7",
                 "href=\"node-logs/n0.log\"").doesNotContain("n1.log", "What is wrong", "src=\"http");
         List<JsonNode> charts = charts(html);
-        assertThat(charts).extracting(chart -> chart.path("title").asText()).containsExactly("Throughput",
+        assertThat(charts).extracting(chart -> chart.path("title").asString()).containsExactly("Throughput",
                 "Latency of adds", "Latency of reads", "Availability", "Convergence", "Latency distribution");
         assertThat(charts.get(4).path("spans")).hasToString(
                 "[{\"name\":\"kill\",\"color\":\"red\",\"from\":0.2,\"to\":0.4},"

@@ -2,11 +2,11 @@ package gcounter.maelstrom.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** The results distinguish a partition that cut no link from one that did. */
 class FaultCountsTest {

@@ -1,13 +1,12 @@
 package gcounter.maelstrom.sweep;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.results.TestResults;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes the figures of tests that never ran. */
 final class FakeFigures {
@@ -67,10 +66,6 @@ final class FakeFigures {
     private static TestFigures read(Map<String, Object> results) {
         ObjectNode tree = new ObjectMapper().valueToTree(results);
         tree.putIfAbsent("test", tree.objectNode().put("warm-up", 4).put("time-limit", 10));
-        try {
-            return new TestFigures(ResultsJson.read(tree, TestResults.class));
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(e);
-        }
+        return new TestFigures(ResultsJson.read(tree, TestResults.class));
     }
 }

@@ -3,8 +3,6 @@ package gcounter.maelstrom.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.run.ReportLedger;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SweepDirectoryTest {
     private static final Series ONE = new Series(Path.of("/bin/one"), "one", List.of("--ack", "local"), "", 1, 0, "4n",
@@ -263,7 +263,7 @@ class SweepDirectoryTest {
                 + "7,1,2,0.5,100.0,true,,2.5,7.0");
         report.write(directory.resolve("s"), "maelstrom sweep", console::add);
         assertThat(new ObjectMapper().readTree(directory.resolve("s/sweep.json").toFile())
-                .findValuesAsText("knee-is-lower-bound")).containsExactly("true", "false");
+                .findValuesAsString("knee-is-lower-bound")).containsExactly("true", "false");
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("maelstrom sweep", "2,000");
     }
 

@@ -2,7 +2,6 @@ package gcounter.maelstrom.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.message.Reply;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class ClientsTest {
     private static final long START = 1000;
@@ -50,13 +50,13 @@ class ClientsTest {
     }
 
     private static Reply reply(JsonNode request, String type, long code, Long value) {
-        return new Reply(Integer.parseInt(request.path("src").asText().substring(1)),
+        return new Reply(Integer.parseInt(request.path("src").asString().substring(1)),
                 request.path("body").path("msg_id").longValue(), type, code, value != null, value == null ? 0
                 : value, value == null ? 0 : 1);
     }
 
     private static Reply ok(JsonNode request) {
-        boolean add = request.path("body").path("type").asText().equals("add");
+        boolean add = request.path("body").path("type").asString().equals("add");
         return reply(request, add ? "add_ok" : "read_ok", Reply.NONE, add ? null : 77L);
     }
 
@@ -118,15 +118,15 @@ class ClientsTest {
         clients.receive(0, ok(old), START + Clients.TIMEOUT);
         assertThat(unsolicited()).containsExactly(1L, 0L, 0L, 0L);
         assertThat(unsolicited.first(UnsolicitedReply.Kind.LATE)).containsExactly(
-                new UnsolicitedReply(UnsolicitedReply.Kind.LATE, 0, old.path("src").asText(), 1, Clients.TIMEOUT));
+                new UnsolicitedReply(UnsolicitedReply.Kind.LATE, 0, old.path("src").asString(), 1, Clients.TIMEOUT));
         clients.receive(0, ok(old), START + Clients.TIMEOUT);
         assertThat(unsolicited()).containsExactly(1L, 0L, 1L, 0L);
         assertThat(history.outcome(0)).isEqualTo(Outcome.INFO);
         clients.issue(schedule, START + Clients.TIMEOUT);
         JsonNode fresh = next(0);
-        assertThat(fresh.path("src").asText()).isNotEqualTo(old.path("src").asText());
+        assertThat(fresh.path("src").asString()).isNotEqualTo(old.path("src").asString());
         assertThat(fresh.path("body").path("msg_id").intValue()).isEqualTo(1);
-        assertThat(names.known(Integer.parseInt(old.path("src").asText().substring(1)))).isTrue();
+        assertThat(names.known(Integer.parseInt(old.path("src").asString().substring(1)))).isTrue();
     }
 
     @ParameterizedTest

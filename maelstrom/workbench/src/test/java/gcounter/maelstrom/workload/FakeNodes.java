@@ -1,19 +1,17 @@
 package gcounter.maelstrom.workload;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.cluster.net.MessageCounts;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.cluster.net.NetworkFaults;
 import gcounter.maelstrom.cluster.net.SimulatedNetwork;
 import gcounter.services.message.JsonBuffer;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Fake nodes that only collect the bytes sent to them. */
 final class FakeNodes {
@@ -40,11 +38,7 @@ final class FakeNodes {
     List<JsonNode> take(int node) {
         List<JsonNode> messages = new ArrayList<>();
         for (String line : stdin.get(node).toString().lines().toList()) {
-            try {
-                messages.add(JSON.readTree(line));
-            } catch (JsonProcessingException e) {
-                throw new UncheckedIOException(e);
-            }
+            messages.add(JSON.readTree(line));
         }
         stdin.get(node).clear();
         return messages;

@@ -2,7 +2,6 @@ package gcounter.maelstrom.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.message.Message;
 import gcounter.services.message.Reply;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class InitHandshakeTest {
     private static final long LIMIT = TimeUnit.SECONDS.toNanos(10);
@@ -33,8 +33,8 @@ class InitHandshakeTest {
         handshake.begin(0);
         for (int node = 0; node < 3; node++) {
             JsonNode init = nodes.take(node).get(0);
-            assertThat(init.path("src").asText()).isEqualTo("c" + node);
-            assertThat(init.path("body").path("node_id").asText()).isEqualTo("n" + node);
+            assertThat(init.path("src").asString()).isEqualTo("c" + node);
+            assertThat(init.path("body").path("node_id").asString()).isEqualTo("n" + node);
             assertThat(handshake.isComplete()).isFalse();
             answer(node, "init_ok", 1);
             answer(node, "init_ok", 1);
@@ -72,7 +72,7 @@ class InitHandshakeTest {
         }
         nodes.take(1);
         handshake.begin(1, 5);
-        assertThat(nodes.take(1).get(0).path("src").asText()).isEqualTo("c3");
+        assertThat(nodes.take(1).get(0).path("src").asString()).isEqualTo("c3");
         assertThat(nodes.take(0)).hasSize(1);
         assertThat(handshake.isComplete()).isFalse();
         assertThat(handshake.awaits(1)).isFalse();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs clients at 1,000 operations a second on a fake clock against a {@link TimedNode}, and stalls either side. */
 class OwnDelayTest {
@@ -104,9 +104,9 @@ class OwnDelayTest {
     }
 
     private static Reply reply(JsonNode request) {
-        int client = Integer.parseInt(request.path("src").asText().substring(1));
+        int client = Integer.parseInt(request.path("src").asString().substring(1));
         JsonNode body = request.path("body");
-        boolean isRead = body.path("type").asText().equals("read");
+        boolean isRead = body.path("type").asString().equals("read");
         return new Reply(client, body.path("msg_id").asLong(), isRead ? "read_ok" : "add_ok", Reply.NONE, isRead, 0,
                 isRead ? 1 : 0);
     }

@@ -2,7 +2,6 @@ package gcounter.maelstrom.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.message.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the retries of one add, with two clients and two nodes. */
 class RepeatsTest {
@@ -48,7 +48,7 @@ class RepeatsTest {
     }
 
     private void answer(int from, JsonNode request, String type, long code) {
-        int client = Integer.parseInt(request.path("src").asText().substring(1));
+        int client = Integer.parseInt(request.path("src").asString().substring(1));
         long inReplyTo = request.path("body").path("msg_id").longValue();
         boolean hasValue = type.equals("read_ok");
         int extraFields = hasValue || code != Reply.NONE ? 1 : 0;
@@ -75,11 +75,11 @@ class RepeatsTest {
         clients.repeat(now + Repeats.REST - 1);
         assertThat(nodes.take(otherNode())).isEmpty();
         JsonNode second = repeated();
-        assertThat(second.path("dest").asText()).isEqualTo("n" + otherNode());
+        assertThat(second.path("dest").asString()).isEqualTo("n" + otherNode());
         assertThat(second.path("src")).isNotEqualTo(first.path("src"));
         assertThat(second.path("body").path("delta")).isEqualTo(first.path("body").path("delta"));
         assertThat(second.path("body").path("key")).isEqualTo(first.path("body").path("key"));
-        assertThat(second.path("body").path("key").asText()).isEqualTo("run-" + row);
+        assertThat(second.path("body").path("key").asString()).isEqualTo("run-" + row);
         assertThat(history.outcome(row)).isEqualTo(Outcome.OPEN);
         answer(otherNode(), second, "add_ok", Reply.NONE);
         assertThat(history.outcome(row)).isEqualTo(Outcome.OK);
@@ -94,7 +94,7 @@ class RepeatsTest {
     void withoutAnotherNodeTheSameIsAskedAgain() {
         clients.suspend(otherNode(), now);
         answer(node, first, "error", CRASHED);
-        assertThat(repeated().path("dest").asText()).isEqualTo("n" + node);
+        assertThat(repeated().path("dest").asString()).isEqualTo("n" + node);
     }
 
     @Test
@@ -105,7 +105,7 @@ class RepeatsTest {
         clients.repeat(now);
         assertThat(clients.outstanding()).isEqualTo(1);
         clients.admit(node);
-        assertThat(repeated().path("body").path("type").asText()).isEqualTo("add");
+        assertThat(repeated().path("body").path("type").asString()).isEqualTo("add");
     }
 
     @Test
@@ -118,8 +118,8 @@ class RepeatsTest {
         JsonNode third = repeated();
         answer(node, first, "add_ok", Reply.NONE);
         assertThat(history.outcome(row)).isEqualTo(Outcome.OPEN);
-        answer(third.path("dest").asText().charAt(1) - '0', third, "add_ok", Reply.NONE);
-        answer(second.path("dest").asText().charAt(1) - '0', second, "add_ok", Reply.NONE);
+        answer(third.path("dest").asString().charAt(1) - '0', third, "add_ok", Reply.NONE);
+        answer(second.path("dest").asString().charAt(1) - '0', second, "add_ok", Reply.NONE);
         assertThat(history.outcome(row)).isEqualTo(Outcome.OK);
         assertThat(unsolicited.count(UnsolicitedReply.Kind.EXCUSED)).isEqualTo(2);
         answer(node, first, "add_ok", Reply.NONE);

@@ -1,8 +1,7 @@
 package gcounter.lab.document.plot;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.lab.document.text.Html;
+import gcounter.services.json.Json;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.stream.IntStream;
 public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span> spans) {
     private static final MathContext DIGITS = new MathContext(6);
     private static final double HAIR = 1.00002;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** What equal distances on an axis mean: equal differences, equal ratios, or operations ten times rarer. */
     public enum Scale { LINEAR, LOG, RARITY }
@@ -107,11 +105,7 @@ public record Chart(String title, Axis x, Axis y, List<Series> series, List<Span
         if (series.stream().flatMap(one -> one.y.stream()).allMatch(Objects::isNull)) {
             return Html.of("<p>%s: there is nothing to show.</p>", title);
         }
-        try {
-            return Html.of("<div class=\"chart\" data-chart=\"%s\">%s: a curve that a script draws.</div>",
-                    JSON.writeValueAsString(this), title);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("numbers and names can be written", e);
-        }
+        return Html.of("<div class=\"chart\" data-chart=\"%s\">%s: a curve that a script draws.</div>",
+                Json.MAPPER.writeValueAsString(this), title);
     }
 }

@@ -1,10 +1,10 @@
 package gcounter.maelstrom.cause.trace;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.primitives.Longs;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the numbers in a JSON value whose format is unknown. Stateless. */
 final class Fields {
@@ -29,7 +29,7 @@ final class Fields {
             }
         } else if (value.isArray()) {
             value.forEach(element -> collect(path, element, numbers));
-        } else if (value.canConvertToExactIntegral() || Longs.tryParse(value.asText()) != null) {
+        } else if (value.canConvertToLong() || Longs.tryParse(value.asString()) != null) {
             numbers.merge(path, value.asLong(), Long::sum);
         }
     }

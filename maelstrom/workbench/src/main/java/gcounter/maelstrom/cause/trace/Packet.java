@@ -1,7 +1,5 @@
 package gcounter.maelstrom.cause.trace;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TimedMessage;
@@ -10,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** A message of the journal, parsed, and linked to its request and its replies. */
 public final class Packet {
@@ -70,7 +70,7 @@ public final class Packet {
     }
 
     public String type() {
-        return body.path("type").asText();
+        return body.path("type").asString("");
     }
 
     public JsonNode field(String name) {

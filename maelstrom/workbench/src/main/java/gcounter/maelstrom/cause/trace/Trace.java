@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause.trace;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
@@ -33,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The messages, operations, kills and pauses of a test, as far as its journal reaches. */
 public final class Trace {
@@ -141,7 +141,7 @@ public final class Trace {
         Map<RequestId, NavigableMap<Long, Deque<Packet>>> arrivals = new HashMap<>();
         for (Packet packet : Iterables.filter(packets, each -> !each.isForwarded())) {
             JsonNode inReplyTo = packet.field("in_reply_to");
-            RequestId answered = new RequestId(packet.dest(), packet.src(), inReplyTo.asText(""));
+            RequestId answered = new RequestId(packet.dest(), packet.src(), inReplyTo.asString(""));
             var latest = arrivals.getOrDefault(answered, Collections.emptyNavigableMap()).floorEntry(packet.sent());
             if (latest != null && (inReplyTo.isNumber() || Names.isService(packet.src()))) {
                 Deque<Packet> requests = latest.getValue();
@@ -152,7 +152,7 @@ public final class Trace {
                 }
                 continue;
             }
-            RequestId id = new RequestId(packet.src(), packet.dest(), packet.field("msg_id").asText(""));
+            RequestId id = new RequestId(packet.src(), packet.dest(), packet.field("msg_id").asString(""));
             for (long time : packet.message().received()) {
                 var byTime = arrivals.computeIfAbsent(id, added -> new TreeMap<>());
                 byTime.computeIfAbsent(time, added -> new ArrayDeque<>(1)).add(packet);

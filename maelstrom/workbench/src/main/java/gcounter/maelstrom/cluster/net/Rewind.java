@@ -1,9 +1,9 @@
 package gcounter.maelstrom.cluster.net;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import gcounter.services.message.Message;
 import gcounter.services.message.Staleness;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An answer of seq-kv that was older than one that the same node had got before. Sequential consistency forbids it, but
@@ -26,7 +26,7 @@ public record Rewind(String node, JsonNode key, long time, double amount) {
             return IntStream.range(0, from.size()).mapToDouble(i -> fall(from.get(i), to.path(i))).sum();
         }
         if (from.isNumber()) {
-            return Math.max(0, from.asDouble() - to.asDouble());
+            return Math.max(0, from.asDouble(Double.POSITIVE_INFINITY) - to.asDouble(0));
         }
         return from.equals(to) ? 0 : Double.POSITIVE_INFINITY;
     }

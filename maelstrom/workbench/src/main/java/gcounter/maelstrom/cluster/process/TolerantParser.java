@@ -1,16 +1,18 @@
 package gcounter.maelstrom.cluster.process;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.node.wire.JsonText;
+import gcounter.services.json.Json;
 import gcounter.services.message.MalformedMessageException;
 import gcounter.services.message.Message;
 import gcounter.services.message.MessageParser;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads a flawed line as Maelstrom does. It takes the first JSON value and ignores the rest, replaces bytes that are
@@ -18,8 +20,8 @@ import java.util.Set;
  * <code>{}</code>. Stateless.
  */
 final class TolerantParser {
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS).build();
+    private static final ObjectReader TOLERANT =
+            Json.MAPPER.reader().with(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS);
     /** The first stands for a missing body. */
     private static final Set<String> EMPTY_BODIES = Set.of("", "null", "[]", "\"\"");
 
@@ -29,13 +31,13 @@ final class TolerantParser {
     /** Empty if Maelstrom rejects {@code bytes[from, to)} too. */
     static Optional<Message> parse(MessageParser strict, byte[] bytes, int from, int to) {
         try {
-            JsonNode value = JSON.readTree(new String(bytes, from, to - from, StandardCharsets.UTF_8));
-            if (value instanceof ObjectNode envelope && EMPTY_BODIES.contains(envelope.path("body").toString())) {
+            JsonNode value = TOLERANT.readTree(new String(bytes, from, to - from, StandardCharsets.UTF_8));
+            if (value instanceof ObjectNode envelope && EMPTY_BODIES.contains(JsonText.of(envelope.path("body")))) {
                 envelope.putObject("body");
             }
-            byte[] repaired = JSON.writeValueAsBytes(value);
+            byte[] repaired = Json.MAPPER.writeValueAsBytes(value);
             return Optional.of(strict.parse(repaired, 0, repaired.length));
-        } catch (JsonProcessingException | MalformedMessageException e) {
+        } catch (JacksonException | MalformedMessageException e) {
             return Optional.empty();
         }
     }

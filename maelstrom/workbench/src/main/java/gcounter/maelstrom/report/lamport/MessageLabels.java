@@ -1,23 +1,22 @@
 package gcounter.maelstrom.report.lamport;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
-import java.io.UncheckedIOException;
+import gcounter.node.wire.JsonText;
+import gcounter.services.json.Json;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.node.MissingNode;
 
 /** Shortens a message's body to a label for its arrow, or for a line of text. Stateless. */
 public final class MessageLabels {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final ObjectWriter SORTED = JSON.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
+    private static final ObjectWriter SORTED = Json.MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
     private static final int LONGEST = 30;
     private static final int LONGEST_IN_TEXT = 60;
     private static final int LONGEST_VALUE = 20;
@@ -53,11 +52,11 @@ public final class MessageLabels {
     private static String label(String body, String arrow, JsonNode other) {
         JsonNode message;
         try {
-            message = JSON.readTree(body);
-        } catch (JsonProcessingException e) {
+            message = Json.MAPPER.readTree(body);
+        } catch (JacksonException e) {
             return body;
         }
-        StringBuilder label = new StringBuilder(message.path("type").asText("?"));
+        StringBuilder label = new StringBuilder(message.path("type").asString("?"));
         int typeLength = label.length();
         for (String field : FIELDS) {
             if (message.has(field)) {
@@ -120,22 +119,19 @@ public final class MessageLabels {
 
     /** JSON, but a string has no escapes, and an ordinary one has no quotes. */
     private static String text(JsonNode value) {
-        if (!value.isTextual()) {
-            return value.toString();
+        if (!value.isString()) {
+            return JsonText.of(value);
         }
-        return NEEDS_QUOTES.matcher(value.asText()).matches() ? '"' + value.asText() + '"' : value.asText();
+        String text = value.stringValue();
+        return NEEDS_QUOTES.matcher(text).matches() ? '"' + text + '"' : text;
     }
 
     private static List<String> fieldNames(JsonNode value) {
-        return FIELD_NAME.matcher(value.toString()).results().map(MatchResult::group).toList();
+        return FIELD_NAME.matcher(JsonText.of(value)).results().map(MatchResult::group).toList();
     }
 
     private static String sortedText(JsonNode value) {
-        try {
-            return value.isContainerNode() ? SORTED.writeValueAsString(value) : text(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return value.isContainer() ? SORTED.writeValueAsString(value) : text(value);
     }
 
     /** Replaces control characters too, because neither a terminal nor SVG shows them as text. */

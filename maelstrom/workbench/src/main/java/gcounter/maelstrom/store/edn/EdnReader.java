@@ -1,12 +1,13 @@
 package gcounter.maelstrom.store.edn;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import gcounter.node.wire.JsonText;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Parses EDN into a JSON tree. Keywords and symbols become strings without the colon, ratios become decimals, sets
@@ -58,7 +59,7 @@ public final class EdnReader {
         position++;
         while (!ends('}')) {
             JsonNode key = value(depth + 1);
-            map.set(key.isValueNode() ? key.asText() : key.toString(), value(depth + 1));
+            map.set(key.isString() ? key.stringValue() : JsonText.of(key), value(depth + 1));
         }
         return map;
     }
@@ -89,7 +90,7 @@ public final class EdnReader {
             position = begin;
             throw wrong();
         }
-        return NODES.textNode(text.substring(begin, position++).translateEscapes());
+        return NODES.stringNode(text.substring(begin, position++).translateEscapes());
     }
 
     private JsonNode atom() {
@@ -115,7 +116,7 @@ public final class EdnReader {
             case "##NaN" -> NODES.numberNode(Double.NaN);
             case "##Inf" -> NODES.numberNode(Double.POSITIVE_INFINITY);
             case "##-Inf" -> NODES.numberNode(Double.NEGATIVE_INFINITY);
-            default -> NODES.textNode(atom.startsWith(":") ? atom.substring(1) : atom);
+            default -> NODES.stringNode(atom.startsWith(":") ? atom.substring(1) : atom);
         };
     }
 

@@ -2,9 +2,9 @@ package gcounter.maelstrom.store.edn;
 
 import static gcounter.services.kv.ClojureText.quoted;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes a JSON tree as EDN, in Clojure's layout. A collection stays on one line if it fits, and otherwise has one
@@ -41,11 +41,11 @@ public final class EdnWriter {
             value.forEach(element -> elements.add(text(element, "", column + 1, true)));
             // A list of pairs is ([1 2] [3 4]) in Maelstrom's results.
             return collection(nested ? "[" : "(", elements, "", nested ? "]" : ")", column);
-        } else if (value.isTextual()) {
-            return name.equals(VALIDITY) ? keyword(value.textValue()) : quoted(value.textValue());
+        } else if (value.isString()) {
+            return name.equals(VALIDITY) ? keyword(value.stringValue()) : quoted(value.stringValue());
         }
         // Many readers can't parse ##NaN and ##Inf.
-        return value.isNull() || value.isNumber() && !Double.isFinite(value.doubleValue()) ? "nil" : value.asText();
+        return value.isNull() || value.isNumber() && !Double.isFinite(value.doubleValue()) ? "nil" : value.asString();
     }
 
     private static String collection(String open, List<String> elements, String separator, String close, int column) {

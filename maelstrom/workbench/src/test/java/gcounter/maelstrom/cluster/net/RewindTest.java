@@ -2,12 +2,12 @@ package gcounter.maelstrom.cluster.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import gcounter.services.message.Message;
 import gcounter.services.message.Staleness;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 class RewindTest {
     private static final ObjectMapper JSON = new ObjectMapper();

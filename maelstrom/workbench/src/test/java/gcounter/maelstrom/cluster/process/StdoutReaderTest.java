@@ -3,6 +3,7 @@ package gcounter.maelstrom.cluster.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.testkit.BadJson;
 import gcounter.testkit.Thorough;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StdoutReaderTest {
     private final Inbox inbox = new Inbox();
@@ -57,6 +59,20 @@ class StdoutReaderTest {
             expected.add(line.substring(line.indexOf("{\"i\""), line.length() - 1));
         }
         assertThat(read(dripping(text.toString()))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "{\"id\":1,\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"read_ok\",\"in_reply_to\":1,\"value\":2}}",
+        "{\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"error\",\"msg_id\":1,\"code\":11,\"text\":\"no\"}}"})
+    void anyFieldMayHaveAnyValue(String message) {
+        for (String line : BadJson.all(message)) {
+            for (boolean tolerates : List.of(false, true)) {
+                isTolerant = tolerates;
+                assertThat(read(dripping(line + "\n" + line(1, 0) + "\n"))).as(line).hasSize(2)
+                        .endsWith("{\"i\":1,\"p\":\"\"}");
+            }
+        }
     }
 
     @Test
