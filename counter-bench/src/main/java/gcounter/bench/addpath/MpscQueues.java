@@ -17,7 +17,7 @@ final class MpscQueues {
 
     /** @param capacity the unbounded queues ignore it, and {@link QueueAddPath} holds them to it only roughly */
     static <E> MessagePassingQueue<E> named(String name, int capacity) {
-        int chunk = Math.max(2, Math.min(CHUNK, capacity / 2));
+        int chunk = Math.clamp(capacity / 2, 2, CHUNK);
         int bound = Math.max(2 * chunk, capacity);
         return switch (name) {
             case "" -> named(capacity > CHUNK ? "growable" : "array", capacity); // a small queue has no room to grow

@@ -159,7 +159,7 @@ final class CalibrateCommand implements Callable<Integer> {
         new Results(scores, probe.environment(command(), List.of(), List.of(), variables, Duration.ZERO))
                 .write(directory.resolve(Results.FILE));
         List<List<String>> rows = Calibration.rows(scores);
-        context.out().println("\n" + TextTable.of(rows.get(0), rows.subList(1, rows.size()))
+        context.out().println("\n" + TextTable.of(rows.getFirst(), rows.subList(1, rows.size()))
                 + "\nTo put this into the manual: " + Launcher.BENCH.command("readme", "--from", directory.toString()));
         return Calibration.isPassed(scores) ? 0 : NOT_PASSED;
     }
@@ -184,7 +184,7 @@ final class CalibrateCommand implements Callable<Integer> {
         String name = String.format(Locale.ROOT, "%s-%02d", kind, number);
         Path place = directory.resolve(name);
         BenchReport report = measure(handicapped(calibration, rule(place)), place);
-        Ratio ratio = report.findings().only(Finding::isDecisive).all().get(0).comparison().ratio();
+        Ratio ratio = report.findings().only(Finding::isDecisive).all().getFirst().comparison().ratio();
         int row = 1 + report.explanations().stream().flatMap(why -> why.changes().stream())
                 .map(Explanation.Change::function).toList().indexOf(Handicap.FUNCTION);
         String blame = "";

@@ -46,7 +46,7 @@ public record Description(String packageName, String name, Kind kind, Baselines 
 
     /** Returns whether a figure is the first counter. */
     public boolean isDecidedBy(String figure) {
-        return !counters.isEmpty() && counters.get(0).name().equals(figure);
+        return !counters.isEmpty() && counters.getFirst().name().equals(figure);
     }
 
     /**
@@ -62,7 +62,7 @@ public record Description(String packageName, String name, Kind kind, Baselines 
     public List<String> countedFigures(boolean isSampled) {
         List<String> figures = new ArrayList<>();
         if (!counters.isEmpty()) {
-            figures.add(counters.get(0).name());
+            figures.add(counters.getFirst().name());
         }
         if (!hasScore()) {
             return figures;

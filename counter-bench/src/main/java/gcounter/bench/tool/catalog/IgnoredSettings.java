@@ -29,7 +29,7 @@ public final class IgnoredSettings {
         List<String> reasons = keys.stream().flatMap(key -> reason(key, param).stream()).toList();
         if (!keys.isEmpty() && reasons.size() == keys.size()) {
             throw new OptionRules.InvalidOptionException("the parameter " + param + " has no effect on "
-                    + reasons.get(0) + "; leave it out, or add a case that reads it");
+                    + reasons.getFirst() + "; leave it out, or add a case that reads it");
         }
     }
 

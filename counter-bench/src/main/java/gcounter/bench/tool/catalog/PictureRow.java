@@ -108,7 +108,7 @@ public record PictureRow(Step step, String label, Question question, String figu
         }
 
         private PictureRow row(String label, Question question, Map<String, String> params) {
-            return new PictureRow(this, label, question, question.figures().get(0), params);
+            return new PictureRow(this, label, question, question.figures().getFirst(), params);
         }
     }
 

@@ -93,7 +93,7 @@ record PathTable(FigureTable table, List<String> baselines, List<Score> scores) 
 
     private List<String> row(Function<String, PictureRow> cellOfBaseline) throws IOException {
         List<PictureRow> cells = baselines.stream().map(cellOfBaseline).toList();
-        return row(cells.get(0).label(), cells);
+        return row(cells.getFirst().label(), cells);
     }
 
     private List<String> row(String label, List<PictureRow> cells) throws IOException {

@@ -63,7 +63,7 @@ record SpeedPicture(FigureTable table, String id, List<PictureRow> rows) {
             Cells.ratio(row, scores).ifPresent(ratio -> measured.add(new Measured(row, ratio)));
         }
         if (measured.isEmpty()) {
-            throw table.missing(rows.get(0).describe());
+            throw table.missing(rows.getFirst().describe());
         }
         measured.sort(Comparator.comparing(one -> !one.ratio.comparison().quantity().moreIsBetter())); // as drawn
         return measured;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders a table of the manual from the results of runs. Immutable. */
 record TableMarkdown(FigureTable table, List<Results> results) {
@@ -45,16 +46,17 @@ record TableMarkdown(FigureTable table, List<Results> results) {
 
     /** @param lines the headings, and then the rows; an empty cell is a missing figure */
     private String markdown(List<List<String>> lines) throws IOException {
-        List<String> head = lines.get(0);
+        List<String> head = lines.getFirst();
         List<List<String>> rows = lines.subList(1, lines.size());
         if (rows.isEmpty()) {
             throw new IOException("there are no figures for the table " + table + " in these results");
         }
         for (List<String> row : rows) {
             if (row.contains("")) {
-                throw table.missing(row.get(0) + ", " + head.get(row.indexOf("")));
+                throw table.missing(row.getFirst() + ", " + head.get(row.indexOf("")));
             }
         }
-        return new DataTable(Cells.row(head.get(0), head.stream().skip(1).map(name -> "#" + name)), rows).markdown();
+        Stream<String> ofFigures = head.stream().skip(1).map(name -> "#" + name);
+        return new DataTable(Cells.row(head.getFirst(), ofFigures), rows).markdown();
     }
 }

@@ -191,7 +191,7 @@ public final class WorkbenchRuns {
         List<String> command = new ArrayList<>(List.of(home.resolve("maelstrom/maelstrom").toString()));
         command.addAll(what);
         command.addAll(List.of(flags.split(" ")));
-        err.println("bench: maelstrom/maelstrom " + what.get(0) + " " + flags);
+        err.println("bench: maelstrom/maelstrom " + what.getFirst() + " " + flags);
         int status = start(name, command).waitFor();
         Path log = directory.resolve(name + ".log");
         if (status != 0) {

@@ -122,7 +122,7 @@ public final class ChartData {
 
     /** The variant that is compared with the others: ours, or the first one in a run without ours. */
     String subject() {
-        return variants().get(0);
+        return variants().getFirst();
     }
 
     /** The measured cases. Numbered ones are sorted, because JMH runs 16 handlers before 2. */
@@ -147,7 +147,7 @@ public final class ChartData {
             cases().stream().filter(name -> key(cells.get(name)).has(params)).forEach(ranked::add);
         }
         ranked.addAll(cases());
-        return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.get(0));
+        return ranked.stream().filter(name -> !comparisons(name).isEmpty()).findFirst().orElse(ranked.getFirst());
     }
 
     /** Each percentile, or the cases that the published pictures show of this benchmark, or else the headline. */
@@ -175,7 +175,7 @@ public final class ChartData {
     }
 
     private String figure(String caseName) {
-        return question.figures().size() > 1 ? caseName : question.figures().get(0);
+        return question.figures().size() > 1 ? caseName : question.figures().getFirst();
     }
 
     public String unit() {
@@ -183,7 +183,7 @@ public final class ChartData {
     }
 
     Quantity quantity(String caseName) {
-        return scores.get(0).quantity(figure(caseName));
+        return scores.getFirst().quantity(figure(caseName));
     }
 
     /** The subject against each other variant that was measured in a case. */
@@ -239,7 +239,7 @@ public final class ChartData {
         if (ranked.isEmpty()) {
             return Optional.empty();
         }
-        Comparison best = ranked.get(0);
+        Comparison best = ranked.getFirst();
         // A close runner-up may really be the best, so a win has to hold against it too.
         Optional<Comparison> closeRunnerUp = ranked.stream()
                 .filter(pair -> pair.gain().value() <= CLOSE * best.gain().value())

@@ -97,7 +97,7 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
         }
         String benchmarks = scores.stream().map(one -> one.key().name()).distinct().collect(Collectors.joining(", "));
         boolean isOfOneRun = compared.hasTwoRuns() && scores.stream().map(Score::run).distinct().count() == 1;
-        String run = isOfOneRun ? " of the " + scores.get(0).run() + " run" : "";
+        String run = isOfOneRun ? " of the " + scores.getFirst().run() + " run" : "";
         return Optional.of("In " + benchmarks + run + ", " + clause + ".");
     }
 
@@ -105,7 +105,7 @@ record MethodSection(ComparedResults compared, boolean hasBaselines) {
     List<String> iterations() {
         List<Optional<String>> settings = compared.scores().stream().map(JmhConditions::iterations).distinct().toList();
         if (settings.size() == 1) {
-            return settings.get(0).map(only -> "Iterations: " + only + ".").stream().toList();
+            return settings.getFirst().map(only -> "Iterations: " + only + ".").stream().toList();
         }
         return compared.runs().keySet().stream().flatMap(this::iterations).distinct().toList();
     }

@@ -109,7 +109,7 @@ record QuestionSection(ChartData data) {
     List<String> arguments() {
         List<String> names = data.scores().stream().map(score -> score.key().name()).distinct().toList();
         List<String> arguments = new ArrayList<>(List.of("run", names.size() > 1 ? data.question().benchmark().name()
-                : names.get(0).replaceFirst("1$", "1\\$"))); // handlers1 would also match handlers16
+                : names.getFirst().replaceFirst("1$", "1\\$"))); // handlers1 would also match handlers16
         List<String> params = data.scores().stream().flatMap(score -> score.key().params().keySet().stream())
                 .distinct().toList();
         for (String param : params) {

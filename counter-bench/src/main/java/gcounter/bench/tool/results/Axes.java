@@ -95,7 +95,7 @@ public final class Axes {
             return BUILT_IN.stream().filter(coordinate -> coordinate.name().equals(name)).findFirst()
                     .map(coordinate -> Axis.along(List.of(coordinate))).orElse(parameter(name));
         }
-        Baselines baselines = keys.get(0).description().baselines();
+        Baselines baselines = keys.getFirst().description().baselines();
         return baselines.param().equals(name) ? baselines.axis() : parameter(name);
     }
 
@@ -109,7 +109,7 @@ public final class Axes {
         Set<Score> taken = new HashSet<>();
         byBenchmark.forEach((benchmark, scores) -> {
             List<String> expected = withMissing(values(axis, scores), valuesOfEach);
-            expected.removeIf(value -> isExcluded(benchmark.with(axis.coordinates().get(0), value)));
+            expected.removeIf(value -> isExcluded(benchmark.with(axis.coordinates().getFirst(), value)));
             List<String> variants = Stream.concat(reference.stream(), expected.stream()).distinct().toList();
             if (variants.size() > 1) {
                 Axis compared = axis.comparing(variants, one -> reference.orElse(usualReference(axis, one, variants)));
@@ -151,7 +151,7 @@ public final class Axes {
 
     /** The reference is the first variant. Among variants of the node, it may also be {@code now}. */
     private static String usualReference(Axis axis, String variant, List<String> variants) {
-        String name = axis.coordinates().get(0).name();
+        String name = axis.coordinates().getFirst().name();
         boolean isOfTheNode = name.equals(ResultKey.VARIANT) || name.equals(ResultKey.BENCH_VARIANT);
         return variants.get(isOfTheNode ? Variant.referenceOf(variants.indexOf(variant), variants) : 0);
     }
@@ -199,9 +199,9 @@ public final class Axes {
         SetMultimap<Coordinate, String> firsts = HashMultimap.create();
         Set<Axis> seen = Sets.newIdentityHashSet();
         List<Axis> axes = cases.stream().filter(Case::hasVariants).map(Case::axis).filter(seen::add).toList();
-        axes.forEach(axis -> firsts.put(axis.coordinates().get(0), axis.firstReference()));
+        axes.forEach(axis -> firsts.put(axis.coordinates().getFirst(), axis.firstReference()));
         for (Axis axis : axes) {
-            Coordinate coordinate = axis.coordinates().get(0);
+            Coordinate coordinate = axis.coordinates().getFirst();
             for (String variant : axis.references().keySet()) {
                 String by = "--by " + coordinate.name() + "=";
                 OptionRules.require(!firsts.containsEntry(coordinate, variant), "the reference is unclear, because "

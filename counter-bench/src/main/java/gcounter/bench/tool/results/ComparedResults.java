@@ -146,8 +146,8 @@ public final class ComparedResults {
         if (known.isEmpty()) {
             return List.of();
         }
-        String first = known.get(0);
-        String last = known.get(known.size() - 1);
+        String first = known.getFirst();
+        String last = known.getLast();
         InheritedVariables variables = environment(first).variables();
         List<String> differences = new ArrayList<>(variables.contrast(first, environment(last).variables(), last));
         for (String run : known) {

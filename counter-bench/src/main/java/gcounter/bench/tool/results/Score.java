@@ -143,12 +143,12 @@ public record Score(ResultKey key, Conditions conditions, Map<String, Figure> fi
             return measured;
         }
         boolean hasLatencyInstead = !unmeasuredCounters().isEmpty() && has(Description.P50);
-        return List.of(hasLatencyInstead ? Description.P50 : wanted.get(0));
+        return List.of(hasLatencyInstead ? Description.P50 : wanted.getFirst());
     }
 
     /** Returns the figure that decides a comparison. */
     public String decisive() {
-        return counted().get(0);
+        return counted().getFirst();
     }
 
     /** Returns the measured figures whose meaning is known, the decisive one first. */

@@ -67,7 +67,7 @@ final class BenchmarkGroup implements Group<Trial> {
     @Override
     public Trial reference(Trial one) {
         if (!plan.hasVariants()) {
-            return trials.get(0);
+            return trials.getFirst();
         }
         String reference = plan.axis().references().get(value(one));
         return trials.stream().filter(other -> value(other).equals(reference)).findFirst().orElse(one);
@@ -141,7 +141,8 @@ final class BenchmarkGroup implements Group<Trial> {
 
     /** Returns the figures that the rounds have to decide: that of each question, or else the decisive one. */
     private List<String> figures(Score score) {
-        List<String> asked = headlines.stream().map(question -> question.figures().get(0)).filter(score::has).toList();
+        List<String> asked = headlines.stream().map(question -> question.figures().getFirst())
+                .filter(score::has).toList();
         return asked.isEmpty() || plan.hasVariants() ? List.of(score.decisive()) : asked;
     }
 
@@ -166,7 +167,7 @@ final class BenchmarkGroup implements Group<Trial> {
     /** Later rounds don't count, because a trial that has missed them must not come back. */
     private double earlySpeed(Trial one) {
         Score score = score(one).orElseGet(() -> Score.unmeasured(one.resultKey()));
-        String figure = figures(score).get(0);
+        String figure = figures(score).getFirst();
         double mean = score.values(figure).resized(StoppingRule.RELIABLE_ROUNDS).mean();
         if (Double.isNaN(mean)) {
             return 0;

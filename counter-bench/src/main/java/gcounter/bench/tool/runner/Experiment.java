@@ -58,7 +58,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
 
     /** JMH's options apart from the selection. */
     Options jmh() {
-        return selections.get(0);
+        return selections.getFirst();
     }
 
     String command() {

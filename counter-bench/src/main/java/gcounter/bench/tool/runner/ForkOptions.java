@@ -39,7 +39,7 @@ final class ForkOptions extends OptionsBuilder {
      */
     static ChainedOptionsBuilder of(Options run, List<Trial> turns, List<ProfilerConfig> profilers,
             int stretch) {
-        Trial first = turns.get(0);
+        Trial first = turns.getFirst();
         ChainedOptionsBuilder fork = new ForkOptions(first.benchmark(), profilers).parent(run).mode(first.mode())
                 .forks(Math.min(1, run.getForkCount().orElse(1)))
                 .shouldFailOnError(true); // a trial without a result would get its turn forever

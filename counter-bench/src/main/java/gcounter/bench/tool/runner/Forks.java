@@ -63,7 +63,7 @@ record Forks(Options jmh, List<Trial> alternating, Fingerprint nodes, JmhLog log
             return;
         }
         for (List<Trial> turns : split(trials)) {
-            Trial first = turns.get(0);
+            Trial first = turns.getFirst();
             RunResult fork = run(first, options(turns, round, List.of()));
             profilers().keep(forkName(first, round), fork);
             store(Turns.divide(fork, turns), round);
@@ -92,7 +92,7 @@ record Forks(Options jmh, List<Trial> alternating, Fingerprint nodes, JmhLog log
     /** @param firstProfilers go before the user's */
     private ChainedOptionsBuilder options(List<Trial> turns, int round, List<ProfilerConfig> firstProfilers) {
         List<ProfilerConfig> all = new ArrayList<>(firstProfilers);
-        all.addAll(profilers().of(forkName(turns.get(0), round)));
+        all.addAll(profilers().of(forkName(turns.getFirst(), round)));
         ChainedOptionsBuilder options = ForkOptions.of(jmh, turns, all, 1);
         return round == 0 ? options : options.warmupForks(0);
     }
@@ -140,7 +140,7 @@ record Forks(Options jmh, List<Trial> alternating, Fingerprint nodes, JmhLog log
             Function<Trial, Path> drawn = one -> scratch.path().resolve(graphs.get(one).getFileName());
             List<Trial> profiled = turns.stream()
                     .map(one -> one.with(profiler.option(one.fileName(), drawn.apply(one)))).toList();
-            run(profiled.get(0), ForkOptions.of(jmh, profiled, List.of(), PROFILE_STRETCH).forks(1).warmupForks(0));
+            run(profiled.getFirst(), ForkOptions.of(jmh, profiled, List.of(), PROFILE_STRETCH).forks(1).warmupForks(0));
             for (Trial one : turns) {
                 if (Files.exists(drawn.apply(one))) {
                     Files.move(drawn.apply(one), graphs.get(one), StandardCopyOption.REPLACE_EXISTING);

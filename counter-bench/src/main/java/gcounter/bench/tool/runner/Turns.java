@@ -21,7 +21,7 @@ final class Turns {
     /** The result of each trial, in their order. */
     static Map<Trial, RunResult> divide(RunResult fork, List<Trial> trials) {
         if (trials.size() == 1) {
-            return Map.of(trials.get(0), fork); // keeps the results of profilers that cover the whole fork
+            return Map.of(trials.getFirst(), fork); // keeps the results of profilers that cover the whole fork
         }
         Map<Trial, RunResult> results = new LinkedHashMap<>();
         for (Trial one : trials) {

@@ -56,7 +56,7 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
 
     /** Returns the words for a variant in a sentence. */
     public String describe(String variant) {
-        return coordinates.get(0).describe(variant);
+        return coordinates.getFirst().describe(variant);
     }
 
     /** Sorts measurements into cases, in the order in which these first appear. */
@@ -85,7 +85,7 @@ public record Axis(List<Coordinate> coordinates, Map<String, String> references,
     private <M extends Measurement> List<Case<M>> separateRuns(Coordinates shared, List<M> members) {
         Set<String> differing = new TreeSet<>();
         for (List<M> ofVariant : Multimaps.asMap(Multimaps.index(members, this::valueOf)).values()) {
-            ofVariant.forEach(one -> differing.addAll(ofVariant.get(0).conditions().differences(one.conditions())));
+            ofVariant.forEach(one -> differing.addAll(ofVariant.getFirst().conditions().differences(one.conditions())));
         }
         List<Case<M>> cases = new ArrayList<>();
         Multimaps.asMap(Multimaps.index(members, one -> withConditions(shared, one, members, differing)))

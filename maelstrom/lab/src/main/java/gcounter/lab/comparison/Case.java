@@ -47,7 +47,7 @@ public final class Case<M extends Measurement> {
     }
 
     public M first() {
-        return measurements.get(0);
+        return measurements.getFirst();
     }
 
     /** Returns whether its axis has variants with references. */

@@ -1,7 +1,6 @@
 package gcounter.lab.experiment;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -25,9 +24,6 @@ public record RoundOrder(long seed) {
             int offset = place % 2 == 1 ? (place + 1) / 2 : -place / 2; // 0, 1, -1, 2, -2 and so on
             order.add(variants.get(Math.floorMod(row + offset, variants.size())));
         }
-        if (round % 2 == 1) {
-            Collections.reverse(order);
-        }
-        return order;
+        return round % 2 == 1 ? order.reversed() : order;
     }
 }

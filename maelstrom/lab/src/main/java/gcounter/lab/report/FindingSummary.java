@@ -116,7 +116,7 @@ public record FindingSummary(Findings findings) {
             return Optional.empty();
         }
         List<String> nouns = losses.stream().map(loss -> loss.comparison().noun()).distinct().toList();
-        String selectors = losses.stream().map(loss -> loss.pair().selectors(loss.figure()).get(0)).distinct()
+        String selectors = losses.stream().map(loss -> loss.pair().selectors(loss.figure()).getFirst()).distinct()
                 .collect(Collectors.joining(","));
         String verb = nouns.size() == 1 ? "counts" : "count";
         return Optional.of("The " + ShortList.of(nouns) + " got worse, but " + verb + " only with --fail-on "

@@ -69,7 +69,7 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
 
     private static Section of(Key key, List<Case<?>> cases, Map<Case<?>, List<Finding>> byCase) {
         if (cases.size() == 1) {
-            return new Section(cases.get(0).coordinates(), null, cases, byCase.get(cases.get(0)));
+            return new Section(cases.getFirst().coordinates(), null, cases, byCase.get(cases.getFirst()));
         }
         cases.sort(Comparator.comparingDouble(one -> Double.parseDouble(one.coordinates().get(key.scale))));
         List<Finding> findings = cases.stream().flatMap(one -> byCase.get(one).stream()).toList();
@@ -99,7 +99,7 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
         if (!hasScale()) {
             return labels.apply(shared);
         }
-        String range = scale.name() + "=" + step(cases.get(0)) + " to " + step(cases.get(cases.size() - 1));
+        String range = scale.name() + "=" + step(cases.getFirst()) + " to " + step(cases.getLast());
         return (labels.apply(shared) + " " + range).strip();
     }
 }

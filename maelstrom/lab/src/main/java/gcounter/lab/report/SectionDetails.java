@@ -40,12 +40,12 @@ final class SectionDetails {
 
     SectionDetails(Section section) {
         this.section = section;
-        this.first = section.cases().get(0);
+        this.first = section.cases().getFirst();
     }
 
     /** Draws the decisive figure: a line for each variant along a scale, and otherwise a row. */
     Block plot() {
-        Finding decisive = section.findings().get(0);
+        Finding decisive = section.findings().getFirst();
         String figure = decisive.figure();
         String unit = decisive.unit();
         Comparison comparison = decisive.comparison();
@@ -99,7 +99,7 @@ final class SectionDetails {
             }
         }
         List<String> head = List.of("quantity", section.hasScale() ? "#" + section.scale().name() : "",
-                first.axis().coordinates().get(0).name(), "against", "ratio", "#mean", "unit", "#range", "#forks",
+                first.axis().coordinates().getFirst().name(), "against", "ratio", "#mean", "unit", "#range", "#forks",
                 ForkPlots.SHARED_MEANS);
         return new DataTable(head, rows).withoutEmptyColumns();
     }

@@ -90,10 +90,11 @@ public final class EnvironmentProbe {
         if (machine.isEmpty() || self.isEmpty()) {
             return new Ticks(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
         }
-        double[] states = numbers(machine.get(0), 1, STATES + 1);
+        double[] states = numbers(machine.getFirst(), 1, STATES + 1);
         double all = DoubleStream.of(states).sum();
         // The name, in parentheses, may hold spaces: count from behind it.
-        double[] own = numbers(self.get(0).substring(self.get(0).lastIndexOf(')') + 2), OWN_TIMES, OWN_TIMES_END);
+        String stat = self.getFirst();
+        double[] own = numbers(stat.substring(stat.lastIndexOf(')') + 2), OWN_TIMES, OWN_TIMES_END);
         return new Ticks(all, all - states[IDLE] - states[WAITING] - states[STOLEN], states[STOLEN],
                 DoubleStream.of(own).sum());
     }

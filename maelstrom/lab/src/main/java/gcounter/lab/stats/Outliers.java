@@ -46,7 +46,7 @@ public record Outliers(List<Integer> positions, List<Double> factors) {
         }
         List<String> numbers = positions.stream().map(position -> Integer.toString(position + 1)).toList();
         int last = numbers.size() - 1;
-        String places = last == 0 ? noun + " " + numbers.get(0)
+        String places = last == 0 ? noun + " " + numbers.getFirst()
                 : noun + "s " + String.join(", ", numbers.subList(0, last)) + " and " + numbers.get(last);
         String times = new ForkValues(Doubles.toArray(factors)).range();
         return Optional.of("In " + places + ", " + subject + " is " + times + " times its median.");

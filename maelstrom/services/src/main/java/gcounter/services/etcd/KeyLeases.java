@@ -1,6 +1,5 @@
 package gcounter.services.etcd;
 
-import com.google.common.primitives.Longs;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
@@ -62,7 +61,7 @@ final class KeyLeases {
 
     /** @param clock nanoseconds */
     KeyLeases(Etcd client, Duration retention, LongSupplier clock, RandomGenerator random) {
-        long extra = Longs.constrainToRange(retention.toSeconds(), MIN_EXTRA_SECONDS, MAX_EXTRA_SECONDS);
+        long extra = Math.clamp(retention.toSeconds(), MIN_EXTRA_SECONDS, MAX_EXTRA_SECONDS);
         this.client = client;
         this.leastSeconds = retention.toSeconds() + extra + UNNOTICED_SECONDS;
         this.spreadSeconds = Math.min(retention.toSeconds() / 3, MAX_SPREAD_SECONDS);

@@ -1,6 +1,5 @@
 package gcounter.services.etcd;
 
-import com.google.common.primitives.Longs;
 import java.time.Duration;
 
 /**
@@ -25,6 +24,6 @@ final class Patience {
 
     /** Takes the time after which a call was answered, or has reached its deadline. The next may take twice as long. */
     void sample(long tookMillis) {
-        millis = Longs.constrainToRange(2 * tookMillis, leastMillis, mostMillis);
+        millis = Math.clamp(2 * tookMillis, leastMillis, mostMillis);
     }
 }

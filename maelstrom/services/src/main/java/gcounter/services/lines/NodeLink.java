@@ -72,7 +72,7 @@ public abstract class NodeLink extends ChannelInboundHandlerAdapter {
         if (addresses.isEmpty()) {
             again(HostNames.UNKNOWN);
         } else {
-            open(addresses.get(0));
+            open(addresses.getFirst());
         }
     }
 

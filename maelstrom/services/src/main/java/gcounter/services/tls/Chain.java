@@ -21,7 +21,7 @@ record Chain(Path file, List<X509Certificate> certificates, List<X509Certificate
      * @throws IOException if it would; the message is a clause
      */
     void requireFitToReplace(Chain inUse) throws IOException {
-        if (certificates.equals(inUse.certificates) || hasExpired(inUse.certificates.get(0))) {
+        if (certificates.equals(inUse.certificates) || hasExpired(inUse.certificates.getFirst())) {
             return;
         }
         X509Certificate issued = null;

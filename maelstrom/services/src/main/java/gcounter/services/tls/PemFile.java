@@ -72,7 +72,7 @@ final class PemFile {
      */
     PrivateKey privateKey(PublicKey verifies) throws IOException {
         String label = PEMParser.TYPE_PRIVATE_KEY;
-        Object block = blocks("private key", found -> found.endsWith(label), label).get(0);
+        Object block = blocks("private key", found -> found.endsWith(label), label).getFirst();
         Object content = block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block;
         if (!(content instanceof PrivateKeyInfo key)) {
             throw new IOException("the private key in '" + file + "' is encrypted, and there is nobody to type its "

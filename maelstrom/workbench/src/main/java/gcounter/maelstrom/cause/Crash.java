@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
@@ -44,7 +43,7 @@ final class Crash {
             Packet packet = input.get(i).packet();
             Delivery first = packet.request() == null ? null : firstReplies.putIfAbsent(packet.request(), input.get(i));
             if (first != null) {
-                boolean isFatal = i > lastOutlived && Iterables.getLast(trace.sentBy(node)).sent() > first.time();
+                boolean isFatal = i > lastOutlived && trace.sentBy(node).getLast().sent() > first.time();
                 return isFatal ? Optional.of(cause(first, input.get(i), crash)) : Optional.empty();
             } else if (i <= lastOutlived) {
                 outlivedTypes.add(packet.type());

@@ -55,7 +55,7 @@ public record Diagnosis(TestResults results, Trace trace, Symptom symptom, Facts
             boolean mayShowMore = !trace.isRecorded(symptom.end().time()) && results.nodes().flood() == null;
             return withoutCause("", mayShowMore ? longerJournal() : null);
         }
-        return ofUnexplained(named.get(0));
+        return ofUnexplained(named.getFirst());
     }
 
     private CauseResult ofUnexplained(WrongRead read) {

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
@@ -60,7 +59,7 @@ final class EarlyAck {
         ClientCall add = lastAddBefore(trace, node, read).orElseThrow();
         List<Step> steps = List.of(Steps.ofRequest(add),
                 Steps.of(add.reply(), "its adds come to " + acknowledged + ", its writes to " + written),
-                Steps.of(read.call().request()), Steps.of(later.get(0), "its next write is applied"), read.step());
+                Steps.of(read.call().request()), Steps.of(later.getFirst(), "its next write is applied"), read.step());
         String finding = node + " acknowledged an add before the store had it, and a read overtook the write";
         return Optional.of(new Cause(CauseKind.EARLY_ACK, finding, steps,
                 "Send add_ok only after the store has confirmed the write."));
@@ -144,7 +143,7 @@ final class EarlyAck {
     }
 
     private static Optional<ClientCall> lastAddBefore(Trace trace, String node, WrongRead read) {
-        return Lists.reverse(trace.addsAt(node)).stream()
+        return trace.addsAt(node).reversed().stream()
                 .filter(add -> add.isAcknowledged() && add.value() > 0 && add.end() <= read.call().begin())
                 .findFirst();
     }

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.Trace;
@@ -37,7 +36,7 @@ final class FailedCas {
                 + " in all, and it acknowledged " + acknowledged;
         return trace.addsAt(node).stream().filter(add -> add.end() <= read.call().begin())
                 .filter(add -> isAcknowledgedInVain(trace, add) && !trace.hasTwin(add)).findFirst()
-                .map(add -> cause(finding, add, Iterables.getLast(attempts(trace, add)), read));
+                .map(add -> cause(finding, add, attempts(trace, add).getLast(), read));
     }
 
     private static boolean writesBetweenAdds(Trace trace, String node) {

@@ -125,7 +125,7 @@ final class NodeLogs {
         if (!error.isEmpty()) {
             List<String> kinds = kinds(error);
             counts.add(kinds);
-            firstLines.add(kinds.get(0));
+            firstLines.add(kinds.getFirst());
             excerpts.putIfAbsent(kinds, excerpt);
             error.clear();
         }
@@ -150,7 +150,8 @@ final class NodeLogs {
         List<String> lines = new ArrayList<>();
         List<String> inEnd = kinds(end);
         Comparator<List<String>> rarestFirst = Comparator
-                .<List<String>>comparingInt(kinds -> firstLines.count(kinds.get(0))).thenComparingInt(counts::count);
+                .<List<String>>comparingInt(kinds -> firstLines.count(kinds.getFirst()))
+                .thenComparingInt(counts::count);
         counts.elementSet().stream().filter(kinds -> !inEnd.containsAll(kinds)).sorted(rarestFirst).limit(MOST_ERRORS)
                 .flatMap(kinds -> excerpts.get(kinds).stream()).forEach(line -> lines.add(printable(line)));
         if (!lines.isEmpty()) {

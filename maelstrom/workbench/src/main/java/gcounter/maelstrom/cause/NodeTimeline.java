@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import gcounter.maelstrom.cause.trace.ClientCall;
@@ -85,7 +84,7 @@ final class NodeTimeline {
         if (trace.isRecorded(symptom.end().time())) {
             showRange(messages.size() - BEFORE, messages.size());
         } else if (!messages.isEmpty()) {
-            show(Steps.event(Iterables.getLast(trace.packets()).sent(), "journal", "ends"));
+            show(Steps.event(trace.packets().getLast().sent(), "journal", "ends"));
         }
         showFaults();
         if (call != null) {
@@ -180,9 +179,9 @@ final class NodeTimeline {
             int next = Objects.requireNonNullElse(shown.higherKey(position), messages.size());
             List<Delivery> gap = messages.subList(position + 1, next);
             if (gap.size() == 1) {
-                steps.add(Steps.of(gap.get(0)));
+                steps.add(Steps.of(gap.getFirst()));
             } else if (!gap.isEmpty()) {
-                steps.add(Steps.event(gap.get(0).time(), "", describe(gap)));
+                steps.add(Steps.event(gap.getFirst().time(), "", describe(gap)));
             }
         });
         return steps;

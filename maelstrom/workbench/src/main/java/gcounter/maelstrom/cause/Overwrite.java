@@ -3,7 +3,6 @@ package gcounter.maelstrom.cause;
 import static java.util.function.Predicate.not;
 import static java.util.stream.Collectors.toSet;
 
-import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
@@ -104,7 +103,7 @@ final class Overwrite {
     /** The last write that lowered a key while the store held at least the value that the earlier read returned. */
     private static Optional<StoreLog.Write> undoingWrite(StoreLog store, List<StoreLog.Write> writes, WrongRead read) {
         long seen = read.contradicted().value();
-        return Lists.reverse(writes).stream()
+        return writes.reversed().stream()
                 .filter(write -> write.growth() < 0)
                 .filter(write -> store.amountAt(write.answer().sent() - 1) >= seen)
                 .findFirst();

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Downtime;
@@ -42,7 +41,7 @@ final class Restart {
         }
         List<Step> steps = new ArrayList<>(shown);
         steps.add(Steps.of(kill, ""));
-        Optional<Packet> loaded = Lists.reverse(trace.receivedBy(node, sent)).stream().map(Delivery::packet)
+        Optional<Packet> loaded = trace.receivedBy(node, sent).reversed().stream().map(Delivery::packet)
                 .filter(answer -> answer.sent() > kill.time() && trace.store().revealsAmount(answer))
                 .filter(answer -> answer.id() < write.request().id())
                 .filter(answer -> StoreLog.Key.of(answer.request()).equals(write.key())).findFirst();
@@ -71,7 +70,7 @@ final class Restart {
         boolean isLostEverywhere = read.isFinal() && workload.errors().size() == workload.finalReads().size();
         Stream<String> others = isLostEverywhere ? trace.nodes().stream() : Stream.empty();
         return Cause.first(Stream.concat(Stream.of(read.node()), others).distinct()
-                .flatMap(node -> Lists.reverse(trace.downtimes(node, read.call().begin())).stream())
+                .flatMap(node -> trace.downtimes(node, read.call().begin()).reversed().stream())
                 .filter(Downtime::isKill).map(kill -> examine(trace, kill, read)));
     }
 

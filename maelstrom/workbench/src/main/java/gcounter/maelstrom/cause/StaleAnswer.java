@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
@@ -77,7 +76,7 @@ final class StaleAnswer {
             steps.add(Steps.of(stale));
         } else {
             steps.add(Steps.of(stale, "stale: a " + stale.request().type() + " that changes nothing is no barrier"));
-            Lists.reverse(answers).stream()
+            answers.reversed().stream()
                     .filter(answer -> answer.id() < stale.request().id() && answer.type().equals("read_ok"))
                     .filter(answer -> store.amountIn(answer) == store.amountIn(stale))
                     .findFirst().ifPresent(answer -> steps.add(Steps.of(answer)));

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Delivery;
 import gcounter.maelstrom.cause.trace.Packet;
@@ -38,7 +37,7 @@ final class StillRising {
         if (rises.size() < 2) {
             return Optional.empty();
         }
-        Delivery last = Iterables.getLast(rises);
+        Delivery last = rises.getLast();
         double interval = usualInterval(rises);
         if (read.call().begin() - last.time() > OVERDUE * interval) {
             return Optional.empty();

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.cause;
 
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
@@ -99,7 +98,7 @@ record StuckKey(Packet lastChange, List<Packet> failures, List<Packet> earlier) 
         String writer = lastChange.src();
         List<Step> steps = new ArrayList<>();
         steps.add(Steps.of(lastChange, "the last change of the key"));
-        steps.add(Steps.of(Iterables.getLast(failures), "the last of " + Text.count(failures.size(), "failure")));
+        steps.add(Steps.of(failures.getLast(), "the last of " + Text.count(failures.size(), "failure")));
         lastChange.replies().stream().limit(2).map(Steps::ofArrival).forEach(steps::add);
         trace.firstLostRequest(writer, lastChange.sent(), call.end()).filter(lost -> !lost.equals(lastChange))
                 .map(Steps::ofExchange).ifPresent(steps::addAll);

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Lists;
 import gcounter.maelstrom.cause.trace.ClientCall;
 import gcounter.maelstrom.cause.trace.Packet;
 import gcounter.maelstrom.cause.trace.StoreLog;
@@ -40,7 +39,7 @@ final class UnreachablePeer {
 
     private static boolean isUnanswered(Trace trace, Packet request, ClientCall read) {
         if (request.isDelivered() && request.replies().isEmpty()) { // the peer may answer without in_reply_to
-            return Lists.reverse(trace.receivedBy(read.node(), read.end())).stream()
+            return trace.receivedBy(read.node(), read.end()).reversed().stream()
                     .takeWhile(delivery -> delivery.time() >= request.sent())
                     .noneMatch(delivery -> delivery.packet().src().equals(request.dest()));
         }

@@ -26,9 +26,9 @@ record WrongRead(ClientCall call, Check check, boolean isLow, long minError, lon
     static List<WrongRead> named(Trace trace) {
         WorkloadResult workload = trace.workload();
         if (!workload.errors().isEmpty()) {
-            return of(trace.call(workload.errors().get(0).operation()), null, workload.acceptableSpan(), null);
+            return of(trace.call(workload.errors().getFirst().operation()), null, workload.acceptableSpan(), null);
         }
-        return workload.firstBroken().map(check -> of(check, workload.violationsOf(check).get(0), trace))
+        return workload.firstBroken().map(check -> of(check, workload.violationsOf(check).getFirst(), trace))
                 .orElse(List.of());
     }
 

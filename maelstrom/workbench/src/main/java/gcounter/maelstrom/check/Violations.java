@@ -85,7 +85,7 @@ final class Violations {
     /** Takes the figures that only some checks have: see {@link ViolationsResult}. */
     ViolationsResult result(Long reads, Long excusedCount) {
         String more = count > 1 ? " (And " + (count - 1) + " more of this kind.)" : "";
-        String reason = count == 0 ? null : shown.get(0).what() + more;
+        String reason = count == 0 ? null : shown.getFirst().what() + more;
         return new ViolationsResult(Verdict.of(count == 0), reason, reads, excusedCount, count, List.copyOf(shown));
     }
 }

@@ -74,14 +74,14 @@ public record WorkloadResult(
     }
 
     private static Optional<Check> firstBroken(Map<String, ViolationsResult> checks) {
-        Function<Check, Long> firstTime = check -> violationsOf(check, checks).get(0).time();
+        Function<Check, Long> firstTime = check -> violationsOf(check, checks).getFirst().time();
         return Stream.of(Check.values()).filter(check -> !violationsOf(check, checks).isEmpty())
                 .min(Comparator.comparing(firstTime, Comparator.nullsLast(Comparator.naturalOrder())));
     }
 
     /** The earliest violation of any check. */
     public Optional<Violation> firstViolation() {
-        return firstBroken().map(check -> violationsOf(check).get(0));
+        return firstBroken().map(check -> violationsOf(check).getFirst());
     }
 
     /** The described violations of a check, in the order of time. Empty if it did not run. */

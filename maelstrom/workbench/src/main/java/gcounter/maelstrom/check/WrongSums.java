@@ -25,7 +25,7 @@ final class WrongSums {
      */
     static String describe(History history, List<String> nodes, List<Integer> reads, List<Integer> wrong,
                            AcceptableSums sums) {
-        int first = wrong.get(0);
+        int first = wrong.getFirst();
         long value = history.value(first);
         String verb = wrong.size() == 1 ? " is" : " are";
         String read = wrong.size() + " of " + Text.count(reads.size(), "final read") + verb + " wrong. Read " + first
@@ -64,6 +64,6 @@ final class WrongSums {
                 last = Math.max(last, history.completed(row));
             }
         }
-        return Math.max(0, history.invoked(reads.get(0)) - last) / NANOS;
+        return Math.max(0, history.invoked(reads.getFirst()) - last) / NANOS;
     }
 }

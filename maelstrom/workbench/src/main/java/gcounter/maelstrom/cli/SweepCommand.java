@@ -244,7 +244,7 @@ final class SweepCommand implements Callable<Integer> {
     private List<Grid> storedForms() {
         List<Grid> grids = new ArrayList<>(List.of(newGrid(), grid(true)));
         if (timeLimit == WARM_UP && warmUp == null) {
-            grids.addAll(List.of(grid(true, FULL_WARM_UP), grid(!grids.get(0).compares(), FULL_WARM_UP)));
+            grids.addAll(List.of(grid(true, FULL_WARM_UP), grid(!grids.getFirst().compares(), FULL_WARM_UP)));
         }
         return grids;
     }

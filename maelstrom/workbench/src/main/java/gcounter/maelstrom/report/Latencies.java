@@ -48,7 +48,7 @@ final class Latencies {
             return;
         }
         long intended = history.intended(row);
-        long taken = Math.max(0, Math.min(LONGEST, history.completed(row) - intended));
+        long taken = Math.clamp(history.completed(row) - intended, 0, LONGEST);
         int place = intervals.of(intended);
         if (place != interval) {
             finish();

@@ -35,7 +35,8 @@ record ViolationSection(Page page, TestResults results, List<TimedMessage> messa
         }
         workload.checks().forEach((name, check) -> {
             if (!check.violations().isEmpty()) {
-                page.folded(name + ": " + Text.figure(check.violationCount()) + ". " + check.violations().get(0).what(),
+                String first = check.violations().getFirst().what();
+                page.folded(name + ": " + Text.figure(check.violationCount()) + ". " + first,
                         () -> violations(check));
             }
         });
@@ -43,7 +44,7 @@ record ViolationSection(Page page, TestResults results, List<TimedMessage> messa
 
     private void finalReads(WorkloadResult workload) {
         List<WorkloadResult.WrongFinalRead> errors = workload.errors();
-        page.paragraph("Acceptable: " + acceptable(workload, errors.get(0).value()) + ".");
+        page.paragraph("Acceptable: " + acceptable(workload, errors.getFirst().value()) + ".");
         page.table(List.of("#operation", "node", "client", "#read"), errors.stream().limit(MOST_SHOWN)
                 .map(read -> List.of(Integer.toString(read.operation()), read.node(), read.client(),
                         Text.figure(read.value()))).toList());

@@ -78,7 +78,7 @@ public final class JepsenProcess {
         node.add(nodes.bin().toString());
         node.addAll(nodes.arguments());
 
-        List<String> words = new ArrayList<>(List.of(launcher.toString(), "test", "--bin", node.get(0)));
+        List<String> words = new ArrayList<>(List.of(launcher.toString(), "test", "--bin", node.getFirst()));
         words.addAll(flags(options));
         words.add("--");
         words.addAll(node.subList(1, node.size()));

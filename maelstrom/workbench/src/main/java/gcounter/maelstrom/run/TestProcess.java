@@ -83,7 +83,7 @@ public final class TestProcess {
     /** The last line that a test printed. */
     public static String lastLine(Path output) throws IOException {
         List<String> lines = Files.readAllLines(output);
-        return lines.isEmpty() ? "It printed nothing." : lines.get(lines.size() - 1);
+        return lines.isEmpty() ? "It printed nothing." : lines.getLast();
     }
 
     /** Waits briefly for the shutdown hook, because a signal that ended the test may be about to end this JVM too. */

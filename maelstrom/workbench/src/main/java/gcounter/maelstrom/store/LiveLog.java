@@ -31,7 +31,7 @@ public final class LiveLog {
             return List.of();
         }
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-            byte[] bytes = new byte[(int) Math.max(0, Math.min(LONGEST, in.length() - position))];
+            byte[] bytes = new byte[Math.clamp(in.length() - position, 0, LONGEST)];
             in.seek(position);
             in.readFully(bytes);
             int whole = bytes.length;
@@ -45,7 +45,7 @@ public final class LiveLog {
 
     /** Whether the test has ended or died, given the lines that were read last. */
     public static boolean isOver(Path directory, List<String> lines) {
-        return !lines.isEmpty() && parse(lines.get(lines.size() - 1)).has(LiveFile.END) || !isAlive(directory);
+        return !lines.isEmpty() && parse(lines.getLast()).has(LiveFile.END) || !isAlive(directory);
     }
 
     public static boolean isOver(Path directory) {
@@ -84,7 +84,7 @@ public final class LiveLog {
     /** The last line so far, or a missing node. */
     public static JsonNode last(Path directory) {
         List<JsonNode> lines = all(directory);
-        return lines.isEmpty() ? Json.MAPPER.missingNode() : lines.get(lines.size() - 1);
+        return lines.isEmpty() ? Json.MAPPER.missingNode() : lines.getLast();
     }
 
     /** The time series of a field while clients sent operations, as two rows: seconds and values. */

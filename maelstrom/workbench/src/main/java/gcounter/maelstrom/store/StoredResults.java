@@ -84,7 +84,7 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
     public static StoredResults ofUnfinished(Path directory) {
         List<JsonNode> lines = LiveLog.all(directory);
         try {
-            return !lines.isEmpty() && lines.get(0) instanceof ObjectNode head ? of(head, LiveFile.NAME) : NONE;
+            return !lines.isEmpty() && lines.getFirst() instanceof ObjectNode head ? of(head, LiveFile.NAME) : NONE;
         } catch (NotATestException e) {
             return NONE;
         }

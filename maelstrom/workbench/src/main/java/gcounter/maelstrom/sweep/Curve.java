@@ -51,7 +51,7 @@ record Curve(@JsonProperty("series") String label, List<RateStep> steps, @JsonIg
     String kneeText() {
         RateStep step = kneeStep();
         if (step == null) {
-            return "less than " + Numbers.format(steps.get(0).rate());
+            return "less than " + Numbers.format(steps.getFirst().rate());
         }
         return (isLowerBound ? "at least " : "") + Numbers.format(step.achieved());
     }

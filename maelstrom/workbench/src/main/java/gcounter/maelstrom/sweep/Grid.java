@@ -64,8 +64,8 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         Map<Series, String> reasons = new LinkedHashMap<>();
         for (Series one : series) {
             Series reference = one.reference(series);
-            TestFigures own = tests.get(point(one, rates.get(0), 0));
-            TestFigures theirs = tests.get(point(reference, rates.get(0), 0));
+            TestFigures own = tests.get(point(one, rates.getFirst(), 0));
+            TestFigures theirs = tests.get(point(reference, rates.getFirst(), 0));
             if (compares() && own != null && theirs != null) {
                 IgnoredChoice.of(one, own, reference, theirs).ifPresent(reason -> reasons.put(one, reason));
             }

@@ -31,10 +31,10 @@ final class IgnoredChoice {
 
     private static Optional<String> ofJvm(Variant variant, String java) {
         if (java.equals(Conditions.NO_JAVA) && !variant.flags().isEmpty()) {
-            return Optional.of("runs no process named java, so " + variant.flags().get(0) + " has no effect");
+            return Optional.of("runs no process named java, so " + variant.flags().getFirst() + " has no effect");
         }
         if (!java.isEmpty() && !variant.jdk().isEmpty() && !isOf(Path.of(variant.jdk()), Path.of(java))) {
-            return Optional.of("runs " + java + ", so it ignores the JAVA_HOME of " + variant.flags().get(0));
+            return Optional.of("runs " + java + ", so it ignores the JAVA_HOME of " + variant.flags().getFirst());
         }
         return Optional.empty();
     }

@@ -82,7 +82,7 @@ record KneeInterval(List<RateStep> steps, double mostP99) {
     }
 
     private String noRateCarried() {
-        return Double.isNaN(high()) ? "only sometimes carries " + Numbers.format(steps.get(0).rate())
+        return Double.isNaN(high()) ? "only sometimes carries " + Numbers.format(steps.getFirst().rate())
                 : "carries less than " + Numbers.format(high());
     }
 

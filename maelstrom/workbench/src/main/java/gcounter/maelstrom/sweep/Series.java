@@ -42,7 +42,7 @@ public record Series(@JsonSerialize(using = ToStringSerializer.class) Path bin, 
      */
     Series reference(List<Series> all) {
         List<String> variants = all.stream().map(series -> series.variant.name()).distinct().toList();
-        List<Object> usual = all.get(0).choices();
+        List<Object> usual = all.getFirst().choices();
         List<Object> wanted = new ArrayList<>(choices());
         int changed = Arrays.mismatch(wanted.toArray(), usual.toArray());
         if (changed < 0) {
@@ -50,7 +50,7 @@ public record Series(@JsonSerialize(using = ToStringSerializer.class) Path bin, 
         }
         wanted.set(changed, changed > 0 ? usual.get(changed)
                 : variants.get(Variant.referenceOf(variants.indexOf(variant.name()), variants)));
-        return all.stream().filter(series -> series.choices().equals(wanted)).findFirst().orElse(all.get(0));
+        return all.stream().filter(series -> series.choices().equals(wanted)).findFirst().orElse(all.getFirst());
     }
 
     private List<Object> choices() {

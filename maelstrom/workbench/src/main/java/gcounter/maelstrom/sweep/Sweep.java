@@ -224,7 +224,7 @@ public final class Sweep {
 
     /** Tests the series in turn until every search has ended, so that a noisy hour affects all alike. */
     private void search() throws IOException, InterruptedException {
-        KneeSearch search = new KneeSearch(grid.rates().get(0), MOST_RATE, grid.mostP99(), grid.repetitions());
+        KneeSearch search = new KneeSearch(grid.rates().getFirst(), MOST_RATE, grid.mostP99(), grid.repetitions());
         Map<Series, SortedMap<Double, List<TestFigures>>> tried = new HashMap<>();
         for (int before = -1; before < finished.size(); ) {
             before = finished.size();
@@ -236,7 +236,7 @@ public final class Sweep {
                     Point point = new Point(finished.size(), series, series.label(grid.series()), rate,
                             same.size() + 1);
                     same.add(undisturbed(point));
-                    finished.put(point, same.get(same.size() - 1));
+                    finished.put(point, same.getLast());
                     console.accept("[" + finished.size() + "] " + describe(point));
                     afterTest();
                 }

@@ -92,7 +92,7 @@ record SweepPage(SweepReport report, Grid grid, List<Curve> curves, TestLinks li
     private void latencyOverMessages(Page page) {
         ScatterPlot plot = new ScatterPlot("Latency of an add in ms", "messages between servers per operation");
         for (Curve curve : curves) {
-            RateStep step = curve.steps().get(0);
+            RateStep step = curve.steps().getFirst();
             double messages = step.median(SweepFigure.MESSAGES);
             double p50 = step.median(SweepFigure.ADD_P50);
             double p99 = step.median(SweepFigure.ADD_P99);

@@ -98,7 +98,7 @@ public final class SweepReport {
     }
 
     String title() {
-        return grid.hasOneRate() ? "At " + Numbers.format(grid.rates().get(0)) + " operations per second"
+        return grid.hasOneRate() ? "At " + Numbers.format(grid.rates().getFirst()) + " operations per second"
                 : "Throughput against latency";
     }
 

@@ -23,7 +23,7 @@ record Query(Map<String, List<String>> fields) {
     /** The first value of a field, or an empty string. */
     String get(String name) {
         List<String> values = all(name);
-        return values.isEmpty() ? "" : values.get(0);
+        return values.isEmpty() ? "" : values.getFirst();
     }
 
     /** A copy with one field replaced. */

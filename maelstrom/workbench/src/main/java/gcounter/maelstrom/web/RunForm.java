@@ -25,7 +25,7 @@ public record RunForm(CommandSpec command, List<String> flags) {
      * @param rejected the fields keep these values, if this form has sent them
      */
     Html html(String token, Query rejected) {
-        ArgSpec arguments = command.positionalParameters().get(0);
+        ArgSpec arguments = command.positionalParameters().getFirst();
         return Html.of("""
                 <form class="run" method="post" action="/run"><h2>%1$s</h2><p>%2$s</p>
                 <input type="hidden" name="token" value="%3$s"><input type="hidden" name="command" value="%1$s">

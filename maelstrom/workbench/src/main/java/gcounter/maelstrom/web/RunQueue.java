@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -91,10 +90,9 @@ public final class RunQueue implements AutoCloseable {
     void cancel() {
         List<Run> all;
         synchronized (this) {
-            all = new ArrayList<>(runs);
+            all = List.copyOf(runs);
         }
-        Collections.reverse(all);
-        all.forEach(run -> run.process.close());
+        all.reversed().forEach(run -> run.process.close());
     }
 
     @Override

@@ -59,7 +59,7 @@ record SweepRow(JsonNode grid, JsonNode results, long done) {
         }
         List<JsonNode> fromKnee = curve.path("steps").valueStream()
                 .dropWhile(step -> !step.path("rate").equals(knee)).toList();
-        double achieved = fromKnee.isEmpty() ? Double.NaN : fromKnee.get(0).path("achieved").asDouble(Double.NaN);
+        double achieved = fromKnee.isEmpty() ? Double.NaN : fromKnee.getFirst().path("achieved").asDouble(Double.NaN);
         boolean isLowerBound = curve.path("knee-is-lower-bound").asBoolean(fromKnee.size() == 1);
         return Numbers.format(achieved) + "/s" + (isLowerBound ? " at least" : "");
     }

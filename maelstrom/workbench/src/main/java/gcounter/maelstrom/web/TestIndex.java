@@ -70,7 +70,7 @@ final class TestIndex {
             List<Path> tests = Files.exists(point.resolve("results.json")) ? List.of()
                     : directories(point.resolve("store/g-counter"));
             if (!tests.isEmpty()) {
-                Entry last = entry(tests.get(tests.size() - 1));
+                Entry last = entry(tests.getLast());
                 if (last.state() == Entry.State.RUNNING) {
                     return last;
                 }

@@ -18,7 +18,7 @@ public final class Deltas {
     /** @param adds   the expected number of adds; more adds get smaller deltas, to keep the sum below 2^52 */
     public Deltas(double adds, RandomGenerator random) {
         int room = SUM_BITS - (int) Math.ceil(Math.log(Math.max(1, adds)) / Math.log(2));
-        this.bits = Math.max(FEWEST_BITS, Math.min(MOST_BITS, room));
+        this.bits = Math.clamp(room, FEWEST_BITS, MOST_BITS);
         this.random = random;
     }
 

@@ -68,7 +68,7 @@ public final class History {
 
     /** Clamps a reply's error code to the range that the history can store. */
     public static int replyCode(long code) {
-        return (int) Math.max(LEAST_CODE, Math.min(Integer.MAX_VALUE, code));
+        return Math.clamp(code, LEAST_CODE, Integer.MAX_VALUE);
     }
 
     /** The name of a stored code. */

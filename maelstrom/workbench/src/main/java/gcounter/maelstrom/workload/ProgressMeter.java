@@ -89,7 +89,7 @@ public final class ProgressMeter {
     }
 
     private void recordLatency(long nanos) {
-        latencies.recordValue(Math.min(Math.max(0, nanos), latencies.getHighestTrackableValue()));
+        latencies.recordValue(Math.clamp(nanos, 0, latencies.getHighestTrackableValue()));
     }
 
     /** Keeps the node's largest lag. A read that is ahead has a lag of 0. */

@@ -36,7 +36,7 @@ public record ClientCall(int row, String client, String node, Operation operatio
 
     /** The reply to an operation that has one in the journal. */
     public Packet reply() {
-        return request.replies().get(0);
+        return request.replies().getFirst();
     }
 
     public boolean overlaps(ClientCall other) {

@@ -127,7 +127,7 @@ public final class Packet {
 
     /** When a {@linkplain #isDelivered delivered} message first arrived. */
     public long arrival() {
-        return message.received().get(0);
+        return message.received().getFirst();
     }
 
     /** Whether the network kept this request from being answered: it lost the request, or each reply. */

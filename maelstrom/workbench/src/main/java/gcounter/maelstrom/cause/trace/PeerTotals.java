@@ -33,7 +33,7 @@ public final class PeerTotals {
     public static List<PeerTotals> receivedBy(Trace trace, String node, long time) {
         Map<String, PeerTotals> fields = new LinkedHashMap<>();
         for (PeerField field : PeerField.receivedBy(trace, node, time)) {
-            String type = field.values().get(0).packet().type();
+            String type = field.values().getFirst().packet().type();
             int slash = field.path().lastIndexOf('/');
             String owner = field.path().substring(slash + 1);
             if (trace.nodes().contains(owner)) {

@@ -2,7 +2,6 @@ package gcounter.maelstrom.cause.trace;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
@@ -182,7 +181,7 @@ public final class StoreLog {
     /** The last write that changed an answer's key before the store gave that answer. */
     public Optional<Write> lastWriteBefore(Packet answer) {
         Key key = Key.of(answer.request());
-        return Lists.reverse(writes).stream()
+        return writes.reversed().stream()
                 .filter(write -> write.answer.id() < answer.id() && write.growth() != 0 && write.key().equals(key))
                 .findFirst();
     }

@@ -84,7 +84,7 @@ public final class Trace {
         } else if (Names.isService(message.dest())) {
             return FaultKind.KV_OUTAGE;
         }
-        long time = message.dropped().get(0);
+        long time = message.dropped().getFirst();
         boolean isCutOff = results.faults().stream()
                 .filter(fault -> fault.fault() == FaultKind.PARTITION)
                 .filter(fault -> micros(fault.begin()) <= time && time <= endOf(fault))
@@ -224,7 +224,7 @@ public final class Trace {
 
     /** Whether the journal has all messages until a time. */
     public boolean isRecorded(long time) {
-        return isWhole || !packets.isEmpty() && Iterables.getLast(packets).sent() > time;
+        return isWhole || !packets.isEmpty() && packets.getLast().sent() > time;
     }
 
     /** False if a node was ignored, or sent a message in another name than its own. */

@@ -107,7 +107,7 @@ public final class Nemesis {
             } else {
                 active.heal().run();
                 active = null;
-                faults.add(faults.remove(faults.size() - 1).healedAt(now));
+                faults.add(faults.removeLast().healedAt(now));
             }
         }
     }

@@ -224,7 +224,7 @@ public final class Cluster {
     /** Adds what the first node has made of its settings: its JVM, and the arguments that it has ignored. */
     public Conditions withEffects(Conditions conditions) throws IOException {
         Matcher ignored = IGNORED.matcher(stderr(0).slice(0, STDERR_BYTES).asCharSource(StandardCharsets.UTF_8).read());
-        return conditions.with(Conditions.JAVA, nodes.get(0).java())
+        return conditions.with(Conditions.JAVA, nodes.getFirst().java())
                 .with(Conditions.IGNORED, ignored.find() ? ignored.group(1) : "");
     }
 

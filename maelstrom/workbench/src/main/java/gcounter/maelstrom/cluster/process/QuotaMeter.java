@@ -38,7 +38,7 @@ final class QuotaMeter {
 
     private double idleSeconds() {
         try {
-            String[] ticks = Files.readAllLines(machineStatistics).get(0).split(" +");
+            String[] ticks = Files.readAllLines(machineStatistics).getFirst().split(" +");
             return (Long.parseLong(ticks[IDLE_COLUMN]) + Long.parseLong(ticks[IO_WAIT_COLUMN])) / TICKS_PER_SECOND;
         } catch (IOException e) {
             return Double.NaN;

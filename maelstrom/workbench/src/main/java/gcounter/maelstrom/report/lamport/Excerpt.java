@@ -1,7 +1,5 @@
 package gcounter.maelstrom.report.lamport;
 
-import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import gcounter.maelstrom.check.Violation;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.TestResults;
@@ -131,10 +129,10 @@ public record Excerpt(String title, List<TimedMessage> messages, long left, List
     private static Optional<TimedMessage> request(List<TimedMessage> all, Violation.Row operation) {
         String client = operation.client();
         long invoked = operation.invoked();
-        if (all.isEmpty() || Iterables.getLast(all).sent() < invoked) {
+        if (all.isEmpty() || all.getLast().sent() < invoked) {
             return Optional.empty(); // the journal ended before it
         }
-        return Lists.reverse(all).stream().filter(message -> message.src().equals(client) && message.sent() <= invoked)
+        return all.reversed().stream().filter(message -> message.src().equals(client) && message.sent() <= invoked)
                 .findFirst();
     }
 

@@ -44,7 +44,7 @@ public final class SpaceTimeDiagram {
         int longestNote = excerpt.notes().stream().mapToInt(note -> notesAt(note.time(), note.message()).length())
                 .max().orElse(0);
         notesWidth = longestNote * CHARACTER_WIDTH;
-        column = Math.max(NARROWEST, Math.min(WIDEST, (PAGE - TIME_WIDTH) / participants));
+        column = Math.clamp((PAGE - TIME_WIDTH) / participants, NARROWEST, WIDEST);
     }
 
     /** The diagram as SVG. */
