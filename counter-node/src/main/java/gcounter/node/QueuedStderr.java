@@ -47,9 +47,7 @@ public final class QueuedStderr extends PrintStream implements Runnable {
 
     private void startPrinting() {
         try {
-            Thread thread = new Thread(this, "stderr");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("stderr").daemon().start(this);
         } catch (OutOfMemoryError noThread) {
             run();
         }

@@ -56,9 +56,7 @@ public final class MutexNode implements Runnable {
      * @return why the node could not go on; null when its input has ended
      */
     private String serve(InputStream in) throws IOException {
-        Thread timers = new Thread(this, "timers");
-        timers.setDaemon(true);
-        timers.start();
+        Thread.ofPlatform().name("timers").daemon().start(this);
         RequestLines lines = new RequestLines(in, counter);
         String failure = null;
         while (failure == null && lines.await()) {

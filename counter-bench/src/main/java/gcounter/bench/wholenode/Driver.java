@@ -107,9 +107,7 @@ public final class Driver {
     }
 
     private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "driver");
-        thread.setDaemon(true);
-        return thread;
+        return Thread.ofPlatform().name("driver").daemon().unstarted(work);
     }
 
     private static byte[] ascii(String text) {

@@ -69,9 +69,7 @@ public final class Warnings {
     /** A print may block. On the thread of the timers, that would also stop the time limit of {@link #flush}. */
     private static void startDaemon(Runnable task) {
         try {
-            Thread thread = new Thread(task, "warnings");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("warnings").daemon().start(task);
         } catch (OutOfMemoryError noThread) {
             task.run();
         }

@@ -59,9 +59,8 @@ public final class Rehearsal {
             return;
         }
         Script script = new Script();
-        Thread thread = new Thread(new Threads(script, err), () -> play(script, node), "rehearsal");
-        thread.setDaemon(true);
-        thread.start();
+        Thread thread = Thread.ofPlatform().group(new Threads(script, err)).name("rehearsal").daemon()
+                .start(() -> play(script, node));
         try {
             while (thread.isAlive() && !script.isClosed() && System.nanoTime() - deadline < 0
                     && !isAwaited(stdin, arrived.length)) {

@@ -39,7 +39,8 @@ public final class MemoryStore extends ImmediateBackend {
 
     /** @param retention how long it remembers the keys of adds */
     public MemoryStore(Duration retention) {
-        this(retention, Runtime.getRuntime().maxMemory() / ClientLimits.STORED_KEYS_SHARE);
+        long shareOfHeap = Runtime.getRuntime().maxMemory() / ClientLimits.STORED_KEYS_SHARE;
+        this(retention, shareOfHeap);
     }
 
     MemoryStore(Duration retention, long maxKeyBytes) {

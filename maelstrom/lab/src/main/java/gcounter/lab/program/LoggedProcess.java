@@ -22,9 +22,8 @@ public final class LoggedProcess {
             log.close();
             throw e;
         }
-        copier = new Thread(() -> copy(process.getInputStream(), log), "log of " + process.pid());
-        copier.setDaemon(true);
-        copier.start();
+        copier = Thread.ofPlatform().name("log of " + process.pid()).daemon()
+                .start(() -> copy(process.getInputStream(), log));
     }
 
     private static void copy(InputStream output, OutputStream log) {

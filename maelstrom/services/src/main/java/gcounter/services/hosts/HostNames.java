@@ -1,6 +1,5 @@
 package gcounter.services.hosts;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -14,7 +13,7 @@ public final class HostNames {
     public static final String UNKNOWN = "there is no host of that name";
 
     private static final Executor THREADS =
-            Executors.newCachedThreadPool(new ThreadFactoryBuilder().setNameFormat("names").setDaemon(true).build());
+            Executors.newCachedThreadPool(Thread.ofPlatform().name("names").daemon().factory());
 
     private HostNames() {
     }

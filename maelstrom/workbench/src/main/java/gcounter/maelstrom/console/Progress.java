@@ -20,9 +20,7 @@ public final class Progress implements AutoCloseable {
     public Progress(Console console, LiveFile file, Supplier<ProgressSnapshot> latest) {
         this.console = console;
         this.file = file;
-        thread = new Thread(() -> run(latest), "progress");
-        thread.setDaemon(true);
-        thread.start();
+        thread = Thread.ofPlatform().name("progress").daemon().start(() -> run(latest));
     }
 
     private void run(Supplier<ProgressSnapshot> latest) {

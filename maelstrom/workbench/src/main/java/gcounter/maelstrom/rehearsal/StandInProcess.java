@@ -22,10 +22,8 @@ public final class StandInProcess extends Process {
         Pipe answers = Pipe.open();
         stdin = new BufferedOutputStream(Channels.newOutputStream(requests.sink()));
         stdout = new BufferedInputStream(Channels.newInputStream(answers.source()));
-        thread = new Thread(() -> node.serve(Channels.newInputStream(requests.source()),
-                Channels.newOutputStream(answers.sink())), "stand-in");
-        thread.setDaemon(true);
-        thread.start();
+        thread = Thread.ofPlatform().name("stand-in").daemon().start(
+                () -> node.serve(Channels.newInputStream(requests.source()), Channels.newOutputStream(answers.sink())));
     }
 
     @Override

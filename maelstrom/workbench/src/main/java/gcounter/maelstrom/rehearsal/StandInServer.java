@@ -11,9 +11,7 @@ public final class StandInServer implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
     public StandInServer(String name) throws IOException {
-        Thread thread = new Thread(() -> serve(new StandIn(name, null)), "stand-in");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("stand-in").daemon().start(() -> serve(new StandIn(name, null)));
     }
 
     private void serve(StandIn node) {

@@ -42,9 +42,7 @@ final class CauseSearch {
                 known.set(diagnosis.search());
             });
         }, null);
-        Thread thread = new Thread(search, "diagnosis");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("diagnosis").daemon().start(search);
         try {
             search.get(MOST_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

@@ -1,6 +1,5 @@
 package gcounter.maelstrom.web;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.run.TestProcess;
 import java.io.IOException;
@@ -24,7 +23,7 @@ public final class RunQueue implements AutoCloseable {
     private final Path output;
     private final Supplier<TestProcess> processes;
     private final ExecutorService executor = Executors.newSingleThreadExecutor(
-            new ThreadFactoryBuilder().setNameFormat("started from the page").setDaemon(true).build());
+            Thread.ofPlatform().name("started from the page").daemon().factory());
     private final List<Run> runs = new ArrayList<>();
     private String last = "";
 

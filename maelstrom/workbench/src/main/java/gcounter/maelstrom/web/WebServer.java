@@ -1,6 +1,5 @@
 package gcounter.maelstrom.web;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gcounter.lab.document.text.Html;
@@ -33,7 +32,7 @@ public final class WebServer implements AutoCloseable {
     private final HostCheck hosts;
     private final Semaphore streams = new Semaphore(MOST_STREAMS);
     private final ExecutorService threads = Executors.newCachedThreadPool(
-            new ThreadFactoryBuilder().setNameFormat("web").setDaemon(true).build());
+            Thread.ofPlatform().name("web").daemon().factory());
 
     /**
      * @param root the store's directory, which need not exist yet

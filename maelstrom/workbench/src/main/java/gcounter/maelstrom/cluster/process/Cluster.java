@@ -54,9 +54,7 @@ public final class Cluster {
     }
 
     static Thread thread(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
+        return Thread.ofPlatform().name(name).daemon().unstarted(work);
     }
 
     /**
