@@ -66,7 +66,7 @@ final class NodeInstance {
         dutyCycle.end(how);
         try {
             flusherThread.join(END_JOIN_MILLIS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return !flusherThread.isAlive();

@@ -73,7 +73,7 @@ public final class QueuedStderr extends PrintStream implements Runnable {
                 for (long left = within; isPrinting && left > 0; left = deadline - System.nanoTime()) {
                     TimeUnit.NANOSECONDS.timedWait(lines, left);
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

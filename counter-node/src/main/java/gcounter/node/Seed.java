@@ -13,7 +13,7 @@ public final class Seed {
     public static long draw() {
         try (FileInputStream random = new FileInputStream("/dev/urandom")) {
             return ByteBuffer.wrap(random.readNBytes(Long.BYTES)).getLong();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return new SecureRandom().nextLong();
         }
     }

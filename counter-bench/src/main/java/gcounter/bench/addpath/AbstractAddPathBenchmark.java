@@ -76,7 +76,7 @@ public abstract class AbstractAddPathBenchmark extends AbstractBenchmark {
     private int capacityPerHandler() {
         try {
             return capacity.isEmpty() ? AddPath.CAPACITY : Integer.parseInt(capacity);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new BadParameterException("-p capacity takes a power of two, not \"" + capacity + "\"");
         }
     }

@@ -106,7 +106,7 @@ public final class MutexNode implements Runnable {
                 timerWakes = now + wait;
                 earlier.awaitNanos(wait);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             ended = true; // nobody reads what this node writes: its input will end as well
         } catch (InterruptedException e) {
             throw new IllegalStateException("nobody interrupts the timers", e);

@@ -50,7 +50,7 @@ final class CompareCommand implements Callable<Integer> {
         try {
             report.writeComparison(directory, err::println);
             err.println("Report: " + page);
-        } catch (IOException e) { // a script in a read-only directory still needs the verdict
+        } catch (IOException _) { // a script in a read-only directory still needs the verdict
             err.println("bench: " + page + " can't be written; choose another directory with --out");
         }
         out.println(report.answer());

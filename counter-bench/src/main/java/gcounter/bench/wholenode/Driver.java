@@ -258,7 +258,7 @@ public final class Driver {
         try {
             input.write(lines, 0, length);
             input.flush();
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw errors.ended();
         } finally {
             inputLock.unlock();
@@ -275,7 +275,7 @@ public final class Driver {
             }
         } catch (MalformedMessageException e) {
             throw new IllegalStateException("the node has written a line that is not a message", e);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The node's output was closed during the read, which also means that it has ended.
         } finally {
             ended = true;
@@ -295,7 +295,7 @@ public final class Driver {
     private void answer(String call) {
         long due = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(storeMicros);
         byte[] line = ascii(store.answer(call));
-        var unused = answers.schedule(() -> {
+        var _ = answers.schedule(() -> {
             while (due - System.nanoTime() > 0) {
                 Thread.yield();
             }

@@ -20,7 +20,7 @@ final class ForkLatencies {
     /** Adds the nanoseconds of one iteration, and returns all of that node so far, in microseconds. */
     Statistics add(int node, IterationParams iteration, long[] nanos) {
         ListStatistics all = iteration.getType() == IterationType.WARMUP ? new ListStatistics()
-                : byNode.computeIfAbsent(node, unseen -> new ListStatistics());
+                : byNode.computeIfAbsent(node, _ -> new ListStatistics());
         for (long latency : nanos) {
             all.addValue(latency / MICRO);
         }

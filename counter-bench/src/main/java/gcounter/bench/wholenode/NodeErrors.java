@@ -33,7 +33,7 @@ final class NodeErrors {
                     firstLines.add(masked);
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The stream was closed during the read, which also means that the node has ended.
         } finally {
             closed.countDown();
@@ -42,7 +42,7 @@ final class NodeErrors {
 
     /** Returns the failure for a node that has closed its input or output, with the node's own message. */
     IllegalStateException ended() {
-        boolean unused = Uninterruptibles.awaitUninterruptibly(closed, PATIENCE_SECONDS, TimeUnit.SECONDS);
+        boolean _ = Uninterruptibles.awaitUninterruptibly(closed, PATIENCE_SECONDS, TimeUnit.SECONDS);
         String message = firstLines.isEmpty() ? " without a message" : ": " + String.join(" ", firstLines);
         return new IllegalStateException("the node has ended" + message);
     }

@@ -23,7 +23,7 @@ final class NodeWrites extends ByteArrayOutputStream {
         if (size() == 0 && silentBatches >= MOST_SILENT_BATCHES) {
             try {
                 wait(WAIT_MILLIS);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 throw new InterruptedIOException();
             }
         }

@@ -66,7 +66,7 @@ public final class Rehearsal {
                     && !isAwaited(stdin, arrived.length)) {
                 TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(POLL_NANOS, deadline - System.nanoTime()));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         script.close(); // the private instance ends by itself, so a slow one does not delay init_ok
@@ -78,7 +78,7 @@ public final class Rehearsal {
             JsonNode body = new JsonTree().read(input, 0, input.length).path("body");
             boolean isInit = body.path("type").asString("").equals("init");
             return isInit && body.path("node_ids").size() <= MOST_NODES_PER_PROCESSOR * processors;
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return false; // several lines, or a bad one, which the real instance reports
         }
     }

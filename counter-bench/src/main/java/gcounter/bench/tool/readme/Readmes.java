@@ -48,7 +48,7 @@ public final class Readmes {
                         throw new IOException(file + ": the figures \"" + marker.group(1)
                                 + "\" have no end: put a line <!-- end --> behind their table");
                     }
-                    quoted.computeIfAbsent(file, unseen -> new ArrayList<>())
+                    quoted.computeIfAbsent(file, _ -> new ArrayList<>())
                             .add(table(marker.group(1)).orElseThrow(() -> new IOException(
                                     file + " has figures called " + unknown(marker.group(1)))));
                 }

@@ -47,7 +47,7 @@ public final class Overview {
         String subject = name.equals(baselines.ours()) ? baselines.subject() + " (" + name + ")" : name;
         String heading = Baselines.heading(subject, label(baselines, baseline));
         Row row = new Row(chart.title(caseName), chart.label(comparison), heading, false);
-        topics.computeIfAbsent(Topic.of(question, baseline), unseen -> new ArrayList<>()).add(row);
+        topics.computeIfAbsent(Topic.of(question, baseline), _ -> new ArrayList<>()).add(row);
     }
 
     /** Returns the label of a baseline. When our node runs with options, its name and the options are the label. */

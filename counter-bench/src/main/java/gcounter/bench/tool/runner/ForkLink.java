@@ -51,7 +51,7 @@ final class ForkLink implements Closeable {
     private boolean receive() throws IOException {
         try {
             return socket.getInputStream().read() >= 0;
-        } catch (SocketException e) {
+        } catch (SocketException _) {
             return false; // the JVM has died with a byte unread, and JMH reports that
         }
     }

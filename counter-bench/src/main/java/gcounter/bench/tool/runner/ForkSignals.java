@@ -50,7 +50,7 @@ final class ForkSignals implements Closeable {
     private void send(String command) throws IOException {
         shell.getOutputStream().write((command + "\n").getBytes(StandardCharsets.US_ASCII));
         shell.getOutputStream().flush();
-        int unused = shell.getInputStream().read();
+        int _ = shell.getInputStream().read();
     }
 
     /** Kills the fork, unless the shell was dismissed. */

@@ -28,7 +28,7 @@ public final class MachineLock implements Closeable {
                     + " figures: wait until it has ended (it holds " + FILE + ")");
         }
         File file = FILE.toFile();
-        boolean unused = file.setWritable(true, false); // other users take the same one
+        boolean _ = file.setWritable(true, false); // other users take the same one
     }
 
     /** Switches JMH's own locking off. Call it before JMH's runner is loaded, which reads the property once. */

@@ -121,7 +121,7 @@ public final class PeerLink extends NodeLink {
     private static JsonNode body(byte[] bytes, int offset, int length) {
         try {
             return ClientJson.read(ClientJson.READER, bytes, offset, length).path("body");
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return Json.MAPPER.createObjectNode().put("text", "the answer is not JSON");
         }
     }

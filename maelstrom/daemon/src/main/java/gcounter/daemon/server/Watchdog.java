@@ -53,7 +53,7 @@ public final class Watchdog implements Runnable {
                 TimeUnit.SECONDS.sleep(1);
                 tick();
             }
-        } catch (InterruptedException | RejectedExecutionException e) {
+        } catch (InterruptedException | RejectedExecutionException _) {
             // The daemon has ended.
         }
     }

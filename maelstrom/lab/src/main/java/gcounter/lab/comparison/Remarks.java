@@ -86,7 +86,7 @@ final class Remarks {
     }
 
     private void list(String remark, String label) {
-        cases.computeIfAbsent(remark, unseen -> new LinkedHashSet<>()).add(label);
+        cases.computeIfAbsent(remark, _ -> new LinkedHashSet<>()).add(label);
     }
 
     private void noteFinding(Finding finding) {

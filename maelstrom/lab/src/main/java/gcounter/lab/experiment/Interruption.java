@@ -31,9 +31,9 @@ public final class Interruption implements AutoCloseable {
         requested = true;
         stop.run();
         try {
-            boolean unused = written.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            boolean _ = written.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
             farewell.run();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -51,7 +51,7 @@ public final class Interruption implements AutoCloseable {
         }
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             // The JVM is exiting, and the hook has nothing to wait for.
         }
     }

@@ -74,7 +74,7 @@ public final class CpuClock {
             if (isNew && Files.readString(thread.resolve("comm")).contains("Compiler")) {
                 compilers.add(thread);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The thread has just exited.
         }
     }

@@ -84,7 +84,7 @@ public record CpuQuota(double processors, Path group) {
     private static Stream<String> lines(Path file) {
         try {
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Stream.empty(); // not Linux, or a file of the other version
         }
     }

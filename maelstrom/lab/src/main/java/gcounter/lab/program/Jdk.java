@@ -25,7 +25,7 @@ public final class Jdk {
             String release = Files.readString(home.resolve("release"));
             return FIELD.matcher(release).results().map(field -> field.group(1))
                     .max((one, other) -> Integer.compare(one.length(), other.length()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Files.isExecutable(home.resolve("bin/java")) ? Optional.of("unknown") : Optional.empty();
         }
     }
@@ -41,7 +41,7 @@ public final class Jdk {
     private static Optional<Path> homeOf(Path java) {
         try {
             return Optional.of(java.toRealPath().getParent().getParent());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -79,7 +79,7 @@ public final class JvmOptions {
         try {
             return file.matches() ? words(Files.readString(Path.of(file.group(1))).replaceAll("#.*", ""))
                     : Stream.of(option);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Stream.empty(); // the JVM reports a file that it can't read
         }
     }

@@ -29,7 +29,7 @@ public final class LoggedProcess {
     private static void copy(InputStream output, OutputStream log) {
         try (output; log) {
             output.transferTo(log);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The disk is full. The process goes on without its log.
         }
     }

@@ -30,7 +30,7 @@ public final class Machine {
         try (Stream<String> lines = Files.lines(PROCESSORS)) {
             return lines.filter(line -> line.startsWith(MODEL)).findFirst()
                     .map(line -> " (" + line.substring(line.indexOf(':') + 1).strip() + ")").orElse("");
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return "";
         }
     }

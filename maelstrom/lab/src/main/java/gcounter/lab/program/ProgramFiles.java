@@ -111,7 +111,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
             jar.stream().filter(entry -> !ORIGIN.matcher(entry.getName()).matches())
                     .map(entry -> entry.getName() + " " + entry.getCrc() + "\n").sorted()
                     .forEach(entry -> digest.update(entry.getBytes(StandardCharsets.UTF_8)));
-        } catch (ZipException e) { // not a jar
+        } catch (ZipException _) { // not a jar
             digest.update(Files.readAllBytes(file));
         }
     }

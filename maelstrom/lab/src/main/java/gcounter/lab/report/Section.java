@@ -41,7 +41,7 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
     /** Groups findings into sections. A case that fits several series joins the longest one. */
     static List<Section> of(List<Finding> findings) {
         Map<Case<?>, List<Finding>> byCase = new LinkedHashMap<>();
-        findings.forEach(one -> byCase.computeIfAbsent(one.pair().inCase(), unseen -> new ArrayList<>()).add(one));
+        findings.forEach(one -> byCase.computeIfAbsent(one.pair().inCase(), _ -> new ArrayList<>()).add(one));
         ListMultimap<Key, String> steps = ArrayListMultimap.create();
         byCase.keySet().forEach(one -> keys(one).forEach(key -> steps.put(key, one.coordinates().get(key.scale))));
         steps.asMap().values().removeIf(values -> values.size() < MIN_SERIES_LENGTH || areVersions(values));
@@ -50,7 +50,7 @@ record Section(Coordinates shared, Coordinate scale, List<Case<?>> cases, List<F
             Key longest = keys(one).stream().filter(steps::containsKey)
                     .max(Comparator.comparingInt(key -> steps.get(key).size()))
                     .orElse(new Key(one.axis().coordinates(), one.coordinates(), null));
-            byKey.computeIfAbsent(longest, unseen -> new ArrayList<>()).add(one);
+            byKey.computeIfAbsent(longest, _ -> new ArrayList<>()).add(one);
         }
         List<Section> sections = new ArrayList<>();
         byKey.forEach((key, cases) -> sections.add(of(key, cases, byCase)));

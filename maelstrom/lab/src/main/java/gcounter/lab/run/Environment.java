@@ -78,7 +78,7 @@ public record Environment(String command, String commit, String date, long secon
     public static Environment read(Path file) {
         try {
             return Json.MAPPER.readValue(file, Environment.class);
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return null;
         }
     }

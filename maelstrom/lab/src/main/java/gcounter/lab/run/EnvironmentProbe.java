@@ -111,7 +111,7 @@ public final class EnvironmentProbe {
     private static List<String> lines(String file) {
         try {
             return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }

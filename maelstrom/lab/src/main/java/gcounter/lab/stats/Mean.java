@@ -40,7 +40,7 @@ record Mean(double value, double variance, double degreesOfFreedom) {
     /** Returns the same in standard errors. */
     double studentsT() {
         boolean isWhole = degreesOfFreedom == Math.rint(degreesOfFreedom);
-        return isWhole ? T_BY_DEGREES.computeIfAbsent(degreesOfFreedom, unseen -> quantile()) : quantile();
+        return isWhole ? T_BY_DEGREES.computeIfAbsent(degreesOfFreedom, _ -> quantile()) : quantile();
     }
 
     private double quantile() {

@@ -122,7 +122,7 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
                         || !address.startsWith(HTTP) && !address.startsWith(HTTPS)) {
                     throw unfit(part);
                 }
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 throw unfit(part);
             }
             members.add(member.resolve("/"));

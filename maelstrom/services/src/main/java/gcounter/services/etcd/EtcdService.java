@@ -60,7 +60,7 @@ final class EtcdService {
             }
         } catch (ServiceException refusal) {
             replies.accept(Answers.to(request, msgId, refusal.body()));
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             replies.accept(Answers.to(request, msgId, Answers.error(ErrorCode.MALFORMED_REQUEST,
                     "the body can't be read as JSON")));
         }

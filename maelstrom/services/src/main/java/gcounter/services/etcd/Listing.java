@@ -74,7 +74,7 @@ final class Listing {
             if (key.isString()) {
                 values.set(key.stringValue(), value(entry.getValue()));
             }
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             // Left out.
         }
     }
@@ -83,7 +83,7 @@ final class Listing {
     private static JsonNode value(ByteString bytes) {
         try {
             return Json.MAPPER.readTree(bytes.toByteArray());
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return StringNode.valueOf(bytes.toStringUtf8());
         }
     }

@@ -137,7 +137,7 @@ final class Recovery {
         } else if (found.startsWith(idPart) && !found.equals(closed(name))) {
             awaitGeneration(name, found);
         } else if (mayOpen) {
-            ask(put(name), nothing -> open());
+            ask(put(name), _ -> open());
         } else {
             stayClosed(name, entry);
         }
@@ -164,7 +164,7 @@ final class Recovery {
             Compare isUnchanged = entry.getModRevision() == 0
                     ? EtcdCall.absent(key)
                     : EtcdCall.holds(key, entry.getValue());
-            ask(put(closed(name)).addCompare(isUnchanged), nothing -> { });
+            ask(put(closed(name)).addCompare(isUnchanged), _ -> { });
         }
         log.accept("etcd keys", "A restore may have erased keys, so adds with keys are refused for up to "
                 + closedSeconds() + " s. If no client repeats an add from before the restore, you can end that. With "

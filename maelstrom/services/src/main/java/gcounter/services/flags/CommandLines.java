@@ -58,7 +58,7 @@ public final class CommandLines {
         ITypeConverter<T> converter = text -> {
             try {
                 return parse.apply(text);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 throw new TypeConversionException("'" + text + "' is not " + what);
             }
         };

@@ -23,7 +23,7 @@ public final class NetworkFlags {
             if (address.hasPort() && !address.getHost().isBlank()) {
                 return address;
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             // Reported below.
         }
         throw new OptionRules.InvalidOptionException(flag + ": '" + text + "' is not HOST:PORT, such as 127.0.0.1:7000 "

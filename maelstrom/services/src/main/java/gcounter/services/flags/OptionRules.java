@@ -81,7 +81,7 @@ public final class OptionRules {
             Matcher script = INTERPRETER.matcher(new String(in.readNBytes(LONGEST_INTERPRETER),
                     StandardCharsets.US_ASCII));
             return script.lookingAt() ? script.group(1) : "";
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }
@@ -122,7 +122,7 @@ public final class OptionRules {
     public static List<String> lines(String flag, Path file) {
         try {
             return TextFile.read(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw new InvalidOptionException(flag + " is '" + file + "', and there is no such file.");
         } catch (IOException e) {
             throw new InvalidOptionException(flag + " is '" + file + "', which can't be read: "
@@ -151,7 +151,7 @@ public final class OptionRules {
             if (part >= 0 && part <= 1) {
                 return part;
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // Reported below.
         }
         throw new InvalidOptionException("--availability is '" + text

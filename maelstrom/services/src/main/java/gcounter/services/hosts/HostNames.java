@@ -36,7 +36,7 @@ public final class HostNames {
     private static List<InetAddress> addresses(String host) {
         try {
             return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return List.of();
         }
     }

@@ -50,7 +50,7 @@ public final class MemoryServices extends ImmediateBackend {
             staleness = service.staleness();
         } catch (ServiceException refusal) {
             answer = refusal.body();
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             answer = Answers.error(ErrorCode.MALFORMED_REQUEST, "the body can't be read as JSON");
         }
         Message reply = Answers.to(request, msgId, answer);

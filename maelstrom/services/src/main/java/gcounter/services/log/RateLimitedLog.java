@@ -40,7 +40,7 @@ public final class RateLimitedLog {
     /** Does the same, and makes the line only if it is written. */
     public void limited(String kind, Supplier<String> line) {
         long now = clock.getAsLong();
-        Kind known = kinds.computeIfAbsent(kind, k -> new Kind(now - INTERVAL));
+        Kind known = kinds.computeIfAbsent(kind, _ -> new Kind(now - INTERVAL));
         if (now - known.written < INTERVAL) {
             known.suppressed++;
             return;

@@ -40,7 +40,7 @@ public final class MessageParser {
         }
         try (JsonParser json = Json.MAPPER.createParser(bytes, from, to - from)) {
             return message(json, bytes, from);
-        } catch (UnexpectedEndOfInputException e) {
+        } catch (UnexpectedEndOfInputException _) {
             throw new MalformedMessageException(
                     "the JSON does not end with the line, and a message has to be one line");
         } catch (JacksonIOException e) {

@@ -77,7 +77,7 @@ record Chain(Path file, List<X509Certificate> certificates, List<X509Certificate
         try {
             issued.verify(issuer.getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

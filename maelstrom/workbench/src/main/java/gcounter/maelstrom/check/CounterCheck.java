@@ -42,7 +42,7 @@ record CounterCheck(List<String> nodes, boolean isStrict) {
                 }
             }
             sums = new AcceptableSums(added, uncertain);
-        } catch (ArithmeticException e) {
+        } catch (ArithmeticException _) {
             return WorkloadResult.unknown("The sum of the adds leaves the range of 64 bits.");
         }
         return checkReads(history, reads, adds, sums);

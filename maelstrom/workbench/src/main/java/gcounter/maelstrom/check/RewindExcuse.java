@@ -30,8 +30,8 @@ public final class RewindExcuse {
     /** @param start when the test began, on the clock of the rewinds */
     public RewindExcuse(List<Rewind> rewinds, long start) {
         for (Rewind rewind : rewinds) {
-            var byTime = byNode.computeIfAbsent(rewind.node(), added -> new TreeMap<>());
-            byTime.computeIfAbsent(rewind.time() - start, added -> new ArrayList<>(1)).add(rewind);
+            var byTime = byNode.computeIfAbsent(rewind.node(), _ -> new TreeMap<>());
+            byTime.computeIfAbsent(rewind.time() - start, _ -> new ArrayList<>(1)).add(rewind);
         }
     }
 

@@ -52,7 +52,7 @@ final class CompareTestsCommand implements Callable<Integer> {
         try {
             return Html.link(page.toAbsolutePath().getParent().toRealPath()
                     .relativize(Files.exists(report) ? report : test).toString());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return test.toUri().toString();
         }
     }

@@ -147,10 +147,10 @@ final class LamportCommand implements Callable<Integer> {
     private <T> T read(Path file, Reader<T> reader) {
         try {
             return reader.read(file);
-        } catch (JacksonException | CharacterCodingException e) {
+        } catch (JacksonException | CharacterCodingException _) {
             throw new OptionRules.InvalidOptionException("'" + file
                     + "' is damaged: it has a line that is not JSON in UTF-8.");
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             // Maelstrom creates test.jepsen when a test starts, and we never do.
             OptionRules.require(!Files.exists(store.resolve("test.jepsen")), "'" + store + "' is a test of Jepsen's"
                     + " Maelstrom, and lamport draws only ours. At the end of a test, Maelstrom draws its messages in "

@@ -46,7 +46,7 @@ public final class Main implements Runnable {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
             return false;
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return true;
         }
     }

@@ -49,7 +49,7 @@ final class OpenedPage implements AutoCloseable {
         }
         try {
             Thread.sleep(FETCH_MILLIS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         server.close();

@@ -57,7 +57,7 @@ public final class LiveFile implements AutoCloseable {
         try {
             out.write(Json.MAPPER.writeValueAsString(line) + "\n");
             out.flush();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Ignored: if the disk is full, writing the results fails too and reports it.
         }
     }
@@ -72,7 +72,7 @@ public final class LiveFile implements AutoCloseable {
         write(Map.of(END, reason));
         try {
             out.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Ignored for the same reason as in write().
         }
     }

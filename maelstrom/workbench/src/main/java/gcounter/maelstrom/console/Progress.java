@@ -29,7 +29,7 @@ public final class Progress implements AutoCloseable {
                 Thread.sleep(INTERVAL_MILLIS);
                 show(latest.get(), console.isTerminal() || i % LINE == 0);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             // It was closed.
         }
     }
@@ -55,7 +55,7 @@ public final class Progress implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         over();

@@ -56,7 +56,7 @@ public final class CompilerLimit implements AutoCloseable {
             }
             addDirective();
             return new CompilerLimit(true);
-        } catch (IOException | JMException | IllegalArgumentException e) {
+        } catch (IOException | JMException | IllegalArgumentException _) {
             // The test runs with C2 then, and reports the delay that this causes.
             return none();
         }
@@ -91,7 +91,7 @@ public final class CompilerLimit implements AutoCloseable {
         if (isSet) {
             try {
                 command("compilerDirectivesRemove", null, null);
-            } catch (JMException e) {
+            } catch (JMException _) {
                 // The limit stays, which only slows the checks down.
             }
         }

@@ -43,7 +43,7 @@ final class StandIn {
                     out.clear();
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The rehearsal is over, and the workbench has closed its end.
         }
     }

@@ -18,7 +18,7 @@ public final class StandInServer implements AutoCloseable {
         try (Socket connection = server.accept()) {
             connection.setTcpNoDelay(true);
             node.serve(connection.getInputStream(), connection.getOutputStream());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The server was closed before the workbench connected.
         }
     }

@@ -37,7 +37,7 @@ public abstract class WorkbenchRehearsal<R> {
         }
         try {
             run();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The measurement starts cold then, and reports the delay that this causes.
         }
         System.gc(); // so that the measurement does not pay for the rehearsal's garbage

@@ -50,7 +50,7 @@ public record StoredTest(Path directory, StoredResults stored, Map<String, Histo
                     // The histogram of all operations has no tag, except in older files.
                     histograms.put(next.getTag() == null ? "all" : next.getTag(), (Histogram) next);
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException _) {
                 // HdrHistogram throws many types of exception for a damaged log.
                 throw new NotATestException("'" + file + "' is damaged: no latencies can be read from it");
             }

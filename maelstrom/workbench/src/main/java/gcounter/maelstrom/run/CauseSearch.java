@@ -47,7 +47,7 @@ final class CauseSearch {
             search.get(MOST_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             console.line("The search for the cause failed: " + e.getCause() + ".");
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             console.line("The search for the cause was given up after " + MOST_SECONDS + " s. Try a shorter test, "
                     + "or fewer clients.");
         }

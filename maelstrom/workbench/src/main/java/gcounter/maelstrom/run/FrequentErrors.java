@@ -51,7 +51,7 @@ final class FrequentErrors {
                 String line = unfinished.get(history.node(row));
                 String reason = line == null || line.isBlank() ? text : text + "; the node printed this without a line "
                         + "feed at its end, and Maelstrom reads whole lines: " + line;
-                timeouts.computeIfAbsent(reason, added -> new ArrayList<>()).add(history.node(row));
+                timeouts.computeIfAbsent(reason, _ -> new ArrayList<>()).add(history.node(row));
             }
         }
         return timeouts;

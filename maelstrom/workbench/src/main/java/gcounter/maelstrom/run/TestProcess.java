@@ -64,7 +64,7 @@ public final class TestProcess {
             for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
                 file.write('"' + IN_ARGUMENT_FILE.escape(option) + "\"\n");
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The process has ended already. Its status and its output say why.
         }
     }
@@ -101,7 +101,7 @@ public final class TestProcess {
         if (process != null) {
             try {
                 process.stop(PATIENCE);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

@@ -90,7 +90,7 @@ public final class TestRun {
         }
         try {
             over.await(REPORT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         cluster.kill();
@@ -102,7 +102,7 @@ public final class TestRun {
     private static void unhook(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             // The JVM is already shutting down and runs the hook.
         }
     }

@@ -93,7 +93,7 @@ public final class JepsenLog {
         try (BufferedReader log = new BufferedReader(
                 new InputStreamReader(Files.newInputStream(directory.resolve(NAME)), StandardCharsets.UTF_8))) {
             return log.lines().dropWhile(line -> !line.endsWith(COMMAND_FOLLOWS)).skip(1).findFirst();
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return Optional.empty();
         }
     }

@@ -86,7 +86,7 @@ public final class JepsenResults {
                 }
                 number++;
             }
-        } catch (IllegalArgumentException | JacksonException e) {
+        } catch (IllegalArgumentException | JacksonException _) {
             throw new NotATestException("'" + file + "' is damaged in its line " + number);
         } catch (IOException e) {
             throw new NotATestException("'" + file + "' can't be read: " + FileErrors.describe(e));

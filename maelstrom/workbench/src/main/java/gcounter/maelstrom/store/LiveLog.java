@@ -58,7 +58,7 @@ public final class LiveLog {
         try {
             Path grows = Files.exists(file) ? file : directory;
             return System.currentTimeMillis() - Files.getLastModifiedTime(grows).toMillis() < DEAD_MILLIS;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -67,7 +67,7 @@ public final class LiveLog {
     public static JsonNode parse(String line) {
         try {
             return Json.MAPPER.readTree(line);
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return Json.MAPPER.missingNode();
         }
     }
@@ -76,7 +76,7 @@ public final class LiveLog {
     public static List<JsonNode> all(Path directory) {
         try {
             return new LiveLog(directory).next().stream().map(LiveLog::parse).toList();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }

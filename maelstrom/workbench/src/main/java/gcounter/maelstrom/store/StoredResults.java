@@ -85,7 +85,7 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
         List<JsonNode> lines = LiveLog.all(directory);
         try {
             return !lines.isEmpty() && lines.getFirst() instanceof ObjectNode head ? of(head, LiveFile.NAME) : NONE;
-        } catch (NotATestException e) {
+        } catch (NotATestException _) {
             return NONE;
         }
     }
@@ -98,7 +98,7 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
                 return tree;
             }
             throw new NotATestException(name + " does not hold a test's results");
-        } catch (StreamConstraintsException e) {
+        } catch (StreamConstraintsException _) {
             throw new NotATestException(name + " has a value that is too long or too deeply nested");
         } catch (JacksonIOException e) {
             throw new NotATestException(name + " can't be read: " + FileErrors.describe(e.getCause()));
@@ -115,7 +115,7 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
                 return tree;
             }
             throw new NotATestException(name + " does not hold a test's results");
-        } catch (CharacterCodingException e) {
+        } catch (CharacterCodingException _) {
             throw new NotATestException(name + " is not text in UTF-8");
         } catch (IllegalArgumentException e) {
             throw new NotATestException(name + " " + e.getMessage());

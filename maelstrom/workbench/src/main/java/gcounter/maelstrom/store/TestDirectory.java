@@ -34,7 +34,7 @@ public final class TestDirectory {
         for (Instant tried = time; ; tried = tried.plusMillis(1)) {
             try {
                 return new TestDirectory(Files.createDirectory(tests.resolve(TIME.format(tried))));
-            } catch (FileAlreadyExistsException e) {
+            } catch (FileAlreadyExistsException _) {
                 // Another test began in the same millisecond: try the next one.
             }
         }
@@ -49,7 +49,7 @@ public final class TestDirectory {
     public static String time(String name) {
         try {
             return time(TIME.parse(name, Instant::from));
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return name;
         }
     }
@@ -71,7 +71,7 @@ public final class TestDirectory {
             Files.createSymbolicLink(link, target);
         } catch (DirectoryNotEmptyException e) {
             throw new IOException("'" + link + "' is a directory and not a link: remove it", e);
-        } catch (FileAlreadyExistsException | UnsupportedOperationException e) {
+        } catch (FileAlreadyExistsException | UnsupportedOperationException _) {
             // Another test has just set the link, or the file system has no links.
         }
     }

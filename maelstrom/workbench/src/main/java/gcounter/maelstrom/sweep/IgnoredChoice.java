@@ -42,7 +42,7 @@ final class IgnoredChoice {
     private static boolean isOf(Path jdk, Path java) {
         try {
             return java.startsWith(jdk.toRealPath()) || java.equals(jdk.resolve("bin/java").toRealPath());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return true; // a JDK that is gone can't be checked
         }
     }

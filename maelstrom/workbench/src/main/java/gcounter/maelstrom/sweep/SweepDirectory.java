@@ -74,7 +74,7 @@ public record SweepDirectory(Path directory) {
     boolean holds(Grid grid) {
         try {
             return identity(Files.readString(gridFile())).equals(identity(text(grid, null)));
-        } catch (IOException | JacksonException e) {
+        } catch (IOException | JacksonException _) {
             return false;
         }
     }
@@ -166,7 +166,7 @@ public record SweepDirectory(Path directory) {
     /** Removes a sweep that was refused before its first test, so that its name is free again. */
     void abandon() throws IOException {
         Files.deleteIfExists(gridFile());
-        boolean unused = directory.toFile().delete(); // stays if the user has files in it
+        boolean _ = directory.toFile().delete(); // stays if the user has files in it
     }
 
     private static boolean isResult(Path file) {

@@ -53,7 +53,7 @@ record OtherRuns(TestIndex store) {
     private static Instant written(Path directory) {
         try {
             return Files.getLastModifiedTime(directory).toInstant();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Instant.EPOCH;
         }
     }
@@ -61,7 +61,7 @@ record OtherRuns(TestIndex store) {
     private static JsonNode read(Path file) {
         try {
             return LiveLog.parse(Files.readString(file));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return LiveLog.parse("");
         }
     }

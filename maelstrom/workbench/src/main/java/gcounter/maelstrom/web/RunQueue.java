@@ -78,7 +78,7 @@ public final class RunQueue implements AutoCloseable {
             String text = Files.readString(output);
             return "\nended with exit status " + status + ":\n\n"
                     + text.substring(Math.max(0, text.length() - MOST_OUTPUT));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return "\nwas cancelled.";
         } catch (IOException e) {
             return "\ncould not be started: " + e.getMessage();

@@ -22,7 +22,7 @@ record StoreFiles(Path root) {
             boolean ours = !path.startsWith("/") && found.startsWith(root) && Files.exists(found)
                     && found.toRealPath().startsWith(root.toRealPath());
             return ours ? found : null;
-        } catch (IOException | InvalidPathException e) {
+        } catch (IOException | InvalidPathException _) {
             return null;
         }
     }
@@ -31,7 +31,7 @@ record StoreFiles(Path root) {
     String test(Path directory) {
         try {
             return "/test/" + Html.link(root.toRealPath().relativize(directory).toString());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "/";
         }
     }
@@ -56,7 +56,7 @@ record StoreFiles(Path root) {
                     .filter(name -> !name.startsWith(".")).sorted()
                     .map(name -> Html.of("<li><a href=\"/store/%s\">%s</a></li>", Html.link(path + "/" + name), name))
                     .toList());
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return Html.of("<p>It can't be read.</p>\n");
         }
     }

@@ -94,7 +94,7 @@ final class TestIndex {
     private static FileTime written(Path file) {
         try {
             return Files.getLastModifiedTime(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return null;
         }
     }
@@ -121,7 +121,7 @@ final class TestIndex {
     static List<Path> directories(Path parent) {
         try (Stream<Path> children = Files.list(parent)) {
             return children.filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return List.of();
         }
     }

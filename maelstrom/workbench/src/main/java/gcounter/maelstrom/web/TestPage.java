@@ -64,7 +64,7 @@ final class TestPage {
         StoredResults stored;
         try {
             stored = StoredResults.read(StoredResults.file(directory), "");
-        } catch (NotATestException e) {
+        } catch (NotATestException _) {
             return Html.NONE; // the state says why
         }
         List<Html> figures = new ArrayList<>();

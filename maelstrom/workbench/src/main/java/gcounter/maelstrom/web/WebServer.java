@@ -82,7 +82,7 @@ public final class WebServer implements AutoCloseable {
             } else {
                 responder.failure(405, "This server accepts only GET and HEAD requests.");
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -94,7 +94,7 @@ public final class WebServer implements AutoCloseable {
         Query query;
         try {
             query = Query.of(exchange.getRequestURI().getRawQuery());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             responder.failure(400, "The query string can't be decoded.");
             return;
         }

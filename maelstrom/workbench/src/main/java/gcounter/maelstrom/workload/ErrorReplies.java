@@ -54,7 +54,7 @@ public final class ErrorReplies {
 
     public void add(int node, long code, String text) {
         String key = code + " " + (kinds.size() < MOST_TEXTS ? Text.kind(text, LONGEST) : "");
-        Kind kind = kinds.computeIfAbsent(key, added -> new Kind(code, Text.shorten(text, LONGEST)));
+        Kind kind = kinds.computeIfAbsent(key, _ -> new Kind(code, Text.shorten(text, LONGEST)));
         kind.nodes.set(node);
         kind.count++;
     }

@@ -78,8 +78,8 @@ public final class DotPlot implements Drawing {
 
     /** @param group the heading above the row; may be empty */
     public void add(String group, Row row) {
-        Map<String, List<Row>> groups = parts.computeIfAbsent(row.better, unseen -> new LinkedHashMap<>());
-        groups.computeIfAbsent(group, unseen -> new ArrayList<>()).add(row);
+        Map<String, List<Row>> groups = parts.computeIfAbsent(row.better, _ -> new LinkedHashMap<>());
+        groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(row);
     }
 
     private boolean hasRatios() {

@@ -43,7 +43,7 @@ public record PeerField(String path, List<Value> values) {
             if (packet.isBetweenNodes()) {
                 packet.numbers().forEach((path, number) -> {
                     PeerField field = fields.computeIfAbsent(packet.type() + path,
-                            added -> new PeerField(path, new ArrayList<>()));
+                            _ -> new PeerField(path, new ArrayList<>()));
                     field.values.add(new Value(delivery, number));
                 });
             }

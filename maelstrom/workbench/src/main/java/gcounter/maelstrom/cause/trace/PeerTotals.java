@@ -39,11 +39,11 @@ public final class PeerTotals {
             if (trace.nodes().contains(owner)) {
                 String name = type + field.path().substring(0, slash + 1);
                 if (!owner.equals(node)) {
-                    fields.computeIfAbsent(name, added -> new PeerTotals()).add(trace, owner, field.values());
+                    fields.computeIfAbsent(name, _ -> new PeerTotals()).add(trace, owner, field.values());
                 }
                 continue;
             }
-            PeerTotals totals = fields.computeIfAbsent(type + field.path(), added -> new PeerTotals());
+            PeerTotals totals = fields.computeIfAbsent(type + field.path(), _ -> new PeerTotals());
             Multimaps.index(field.values(), value -> value.packet().src()).asMap().forEach((sender, values) -> {
                 if (growsAtSender(trace, field.path(), values.iterator().next().packet())) {
                     totals.add(trace, sender, values);
@@ -60,7 +60,7 @@ public final class PeerTotals {
             boolean isAlike = packet.dest().equals(sample.dest()) && packet.type().equals(sample.type());
             Long number = isAlike ? packet.numbers().get(path) : null;
             if (number != null) {
-                var sent = byProcess.computeIfAbsent(process(trace, packet), added -> new TreeSet<>());
+                var sent = byProcess.computeIfAbsent(process(trace, packet), _ -> new TreeSet<>());
                 if (sent.add(number) && number < sent.last()) {
                     return false;
                 }
@@ -75,7 +75,7 @@ public final class PeerTotals {
     }
 
     private void add(Trace trace, String peer, Collection<PeerField.Value> values) {
-        NavigableMap<Long, Setback> states = byPeer.computeIfAbsent(peer, added -> new TreeMap<>());
+        NavigableMap<Long, Setback> states = byPeer.computeIfAbsent(peer, _ -> new TreeMap<>());
         PeerField.Value largest = null;
         for (PeerField.Value value : values) {
             // The lower value of a restarted sender is not an old one.

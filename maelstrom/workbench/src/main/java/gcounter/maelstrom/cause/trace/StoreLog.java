@@ -115,7 +115,7 @@ public final class StoreLog {
             Fields.of(change.after).forEach((path, after) -> {
                 long growth = after - before.getOrDefault(path, 0L);
                 if (growth > 0) {
-                    matches.computeIfAbsent(new Field(change.key, path), added -> new HashSet<>()).add(growth);
+                    matches.computeIfAbsent(new Field(change.key, path), _ -> new HashSet<>()).add(growth);
                 }
             });
         }

@@ -154,8 +154,8 @@ public final class Trace {
             }
             RequestId id = new RequestId(packet.src(), packet.dest(), packet.field("msg_id").asString(""));
             for (long time : packet.message().received()) {
-                var byTime = arrivals.computeIfAbsent(id, added -> new TreeMap<>());
-                byTime.computeIfAbsent(time, added -> new ArrayDeque<>(1)).add(packet);
+                var byTime = arrivals.computeIfAbsent(id, _ -> new TreeMap<>());
+                byTime.computeIfAbsent(time, _ -> new ArrayDeque<>(1)).add(packet);
             }
         }
     }

@@ -23,10 +23,10 @@ public final class MessageCounts {
 
     /** Counts a sent message. Types beyond the first 64 are counted together, to bound the memory. */
     void sent(Link link, String type) {
-        Map<String, long[]> types = sent.computeIfAbsent(link, added -> new HashMap<>());
+        Map<String, long[]> types = sent.computeIfAbsent(link, _ -> new HashMap<>());
         long[] count = types.get(type);
         if (count == null) {
-            count = types.computeIfAbsent(types.size() < MOST_TYPES ? type : OTHERS, added -> new long[1]);
+            count = types.computeIfAbsent(types.size() < MOST_TYPES ? type : OTHERS, _ -> new long[1]);
         }
         count[0]++;
         if (!link.hasClient()) {

@@ -103,7 +103,7 @@ final class NodeProcess {
             } else {
                 showStderr(log);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Reading from a killed process may fail.
         }
     }

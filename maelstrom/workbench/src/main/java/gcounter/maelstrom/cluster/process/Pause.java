@@ -30,7 +30,7 @@ final class Pause {
     void end() {
         try {
             shell.getOutputStream().close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The shell is gone already.
         }
         shell.onExit().join();

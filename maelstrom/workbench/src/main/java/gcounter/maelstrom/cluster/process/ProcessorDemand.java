@@ -24,7 +24,7 @@ final class ProcessorDemand {
     private static long ofThreads(ProcessHandle process) {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
             return threads.mapToLong(ProcessorDemand::ofThread).sum();
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return 0;
         }
     }
@@ -34,7 +34,7 @@ final class ProcessorDemand {
         try {
             String[] fields = Files.readString(thread.resolve("schedstat")).split(" ");
             return Long.parseLong(fields[0]) + Long.parseLong(fields[1]);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0; // the thread has ended
         }
     }

@@ -40,7 +40,7 @@ public final class ProcessorWait implements AutoCloseable {
             }
             file.seek(0);
             return parse(file.read(line));
-        } catch (IOException e) {
+        } catch (IOException _) {
             isMissing = true;
             return UNKNOWN;
         }
@@ -70,7 +70,7 @@ public final class ProcessorWait implements AutoCloseable {
             if (file != null) {
                 file.close();
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Ignored, because nothing was written.
         }
     }

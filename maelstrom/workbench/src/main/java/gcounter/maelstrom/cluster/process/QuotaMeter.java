@@ -40,7 +40,7 @@ final class QuotaMeter {
         try {
             String[] ticks = Files.readAllLines(machineStatistics).getFirst().split(" +");
             return (Long.parseLong(ticks[IDLE_COLUMN]) + Long.parseLong(ticks[IO_WAIT_COLUMN])) / TICKS_PER_SECOND;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Double.NaN;
         }
     }

@@ -55,7 +55,7 @@ final class StdinWriter implements Runnable {
                 try {
                     to.write(buffer.array(), 0, buffer.length());
                     to.flush();
-                } catch (IOException e) {
+                } catch (IOException _) {
                     // The node has closed its stdin or exited. NodeProcess reports an exit.
                     to = OutputStream.nullOutputStream();
                 }
@@ -64,7 +64,7 @@ final class StdinWriter implements Runnable {
                     empty.offer(buffer);
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The node has already closed the pipe.
         }
     }

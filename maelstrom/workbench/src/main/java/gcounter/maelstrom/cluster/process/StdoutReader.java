@@ -59,7 +59,7 @@ public final class StdoutReader implements Runnable {
                 lines(searched);
                 unfinished = filled;
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Reading from a killed process may fail. NodeProcess reports the exit.
         }
         if (filled > 0) {

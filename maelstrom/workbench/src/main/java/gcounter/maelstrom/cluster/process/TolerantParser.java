@@ -37,7 +37,7 @@ final class TolerantParser {
             }
             byte[] repaired = Json.MAPPER.writeValueAsBytes(value);
             return Optional.of(strict.parse(repaired, 0, repaired.length));
-        } catch (JacksonException | MalformedMessageException e) {
+        } catch (JacksonException | MalformedMessageException _) {
             return Optional.empty();
         }
     }

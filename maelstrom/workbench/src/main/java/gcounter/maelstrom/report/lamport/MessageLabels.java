@@ -53,7 +53,7 @@ public final class MessageLabels {
         JsonNode message;
         try {
             message = Json.MAPPER.readTree(body);
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return body;
         }
         StringBuilder label = new StringBuilder(message.path("type").asString("?"));
