@@ -64,12 +64,11 @@ public record Calibration(Kind kind, int percent, String control) {
     public Score score(int number, Ratio ratio, int row) {
         Map<String, String> params =
                 new TreeMap<>(Map.of(SLOWER, Integer.toString(percent), "experiment", Integer.toString(number)));
-        if (kind == Kind.EXPLAINED) {
-            params.put(ROW, Integer.toString(row));
-        } else if (kind == Kind.BURSTS) {
-            params.put(BURSTS, "true");
-        } else if (kind == Kind.CONTROL) {
-            params.put(CONTROL, control);
+        switch (kind) {
+            case EXPLAINED -> params.put(ROW, Integer.toString(row));
+            case BURSTS -> params.put(BURSTS, "true");
+            case CONTROL -> params.put(CONTROL, control);
+            default -> { }
         }
         return Score.single(NAME, params, "times", ratio.value(),
                 Map.of("low", ratio.low(), "high", ratio.high(), "rounds", (double) ratio.rounds()));

@@ -56,28 +56,21 @@ public final class HtmlRenderer {
     }
 
     private static void add(Block block, Page page) {
-        if (block instanceof Block.Heading heading) {
-            page.section(heading.text());
-        } else if (block instanceof Block.Lead lead) {
-            page.lead(lead.text());
-        } else if (block instanceof Block.Paragraph paragraph) {
-            page.paragraph(paragraph.text());
-        } else if (block instanceof Block.Footnote footnote) {
-            page.html(Html.of("<p><small>%s</small></p>", footnote.text()));
-        } else if (block instanceof Block.Warning warning) {
-            page.verdict("unknown", warning.subject() + ": take the figures with care", warning.text());
-        } else if (block instanceof Block.ShellCommand command) {
-            page.listing(command.text());
-        } else if (block instanceof Block.Link link) {
-            page.html(Html.of("<p><a href=\"%s\">%s</a></p>", Html.link(link.file()), link.text()));
-        } else if (block instanceof Block.Table table) {
-            page.table(table.data());
-        } else if (block instanceof Block.Plot plot) {
-            page.drawing(plot.drawing(), plot.caption());
-        } else if (block instanceof Block.Reason reason) {
-            reason.explanation().addTo(page);
-        } else if (block instanceof Block.Folded folded) {
-            page.folded(folded.summary(), () -> folded.content().forEach(each -> add(each, page)));
+        switch (block) {
+            case Block.Heading(String text) -> page.section(text);
+            case Block.Lead(String text) -> page.lead(text);
+            case Block.Paragraph(String text) -> page.paragraph(text);
+            case Block.Footnote(String text) -> page.html(Html.of("<p><small>%s</small></p>", text));
+            case Block.Warning(String subject, String text) ->
+                page.verdict("unknown", subject + ": take the figures with care", text);
+            case Block.ShellCommand(String text) -> page.listing(text);
+            case Block.Link(String text, String file) ->
+                page.html(Html.of("<p><a href=\"%s\">%s</a></p>", Html.link(file), text));
+            case Block.Table table -> page.table(table.data());
+            case Block.Plot plot -> page.drawing(plot.drawing(), plot.caption());
+            case Block.Reason reason -> reason.explanation().addTo(page);
+            case Block.Folded(String summary, List<Block> content) ->
+                page.folded(summary, () -> content.forEach(each -> add(each, page)));
         }
     }
 }

@@ -28,23 +28,19 @@ public final class MarkdownRenderer {
     }
 
     private static String render(Block block) {
-        if (block instanceof Block.Heading heading) {
-            return "### " + text(heading.text());
-        } else if (block instanceof Block.Lead lead) {
-            return "**" + text(lead.text()) + "**";
-        } else if (block instanceof Block.Paragraph paragraph) {
-            return BLOCK_MARK.matcher(text(paragraph.text())).replaceFirst("`$1` ");
-        } else if (block instanceof Block.Footnote footnote) {
-            return "<sub>" + text(footnote.text()) + "</sub>";
-        } else if (block instanceof Block.Warning warning) {
-            return "> **" + warning.subject() + ":** " + text(warning.text());
-        } else if (block instanceof Block.ShellCommand command) {
-            String fence = "`".repeat(Math.max(FENCE, longestBackticks(command.text()) + 1));
-            return fence + "sh\n" + command.text() + "\n" + fence;
-        } else if (block instanceof Block.Table table) {
-            return table(table.data());
-        }
-        return "";
+        return switch (block) {
+            case Block.Heading heading -> "### " + text(heading.text());
+            case Block.Lead lead -> "**" + text(lead.text()) + "**";
+            case Block.Paragraph paragraph -> BLOCK_MARK.matcher(text(paragraph.text())).replaceFirst("`$1` ");
+            case Block.Footnote footnote -> "<sub>" + text(footnote.text()) + "</sub>";
+            case Block.Warning warning -> "> **" + warning.subject() + ":** " + text(warning.text());
+            case Block.ShellCommand(String command) -> {
+                String fence = "`".repeat(Math.max(FENCE, longestBackticks(command) + 1));
+                yield fence + "sh\n" + command + "\n" + fence;
+            }
+            case Block.Table(DataTable data) -> table(data);
+            case Block.Link _, Block.Plot _, Block.Reason _, Block.Folded _ -> "";
+        };
     }
 
     private static String table(DataTable table) {

@@ -14,29 +14,21 @@ public final class TextRenderer {
     }
 
     private static void add(Block block, List<String> lines) {
-        if (block instanceof Block.Heading heading) {
-            lines.add("\n## " + heading.text());
-        } else if (block instanceof Block.Lead lead) {
-            lines.add(lead.text());
-        } else if (block instanceof Block.Paragraph paragraph) {
-            lines.add(paragraph.text());
-        } else if (block instanceof Block.Footnote footnote) {
-            lines.add(footnote.text());
-        } else if (block instanceof Block.Warning warning) {
-            lines.add(warning.line());
-        } else if (block instanceof Block.ShellCommand command) {
-            lines.add("$ " + command.text());
-        } else if (block instanceof Block.Link link) {
-            lines.add(link.file());
-        } else if (block instanceof Block.Table table) {
-            lines.add("\n" + table.data().text());
-        } else if (block instanceof Block.Plot plot) {
-            plot.asText().forEach(each -> add(each, lines));
-        } else if (block instanceof Block.Reason reason) {
-            lines.add("\n" + reason.explanation().text());
-        } else if (block instanceof Block.Folded folded) {
-            lines.add(folded.summary());
-            lines.add(render(folded.content()));
+        switch (block) {
+            case Block.Heading(String text) -> lines.add("\n## " + text);
+            case Block.Lead(String text) -> lines.add(text);
+            case Block.Paragraph(String text) -> lines.add(text);
+            case Block.Footnote(String text) -> lines.add(text);
+            case Block.Warning warning -> lines.add(warning.line());
+            case Block.ShellCommand(String text) -> lines.add("$ " + text);
+            case Block.Link link -> lines.add(link.file());
+            case Block.Table table -> lines.add("\n" + table.data().text());
+            case Block.Plot plot -> plot.asText().forEach(each -> add(each, lines));
+            case Block.Reason reason -> lines.add("\n" + reason.explanation().text());
+            case Block.Folded(String summary, List<Block> content) -> {
+                lines.add(summary);
+                lines.add(render(content));
+            }
         }
     }
 }

@@ -14,21 +14,14 @@ public final class FileErrors {
     private FileErrors() {}
 
     public static String describe(IOException e) {
-        if (e instanceof AccessDeniedException) {
-            return e.getMessage() + ": permission denied";
-        }
-        if (e instanceof NoSuchFileException) {
-            return e.getMessage() + ": no such file or directory";
-        }
-        if (e instanceof DirectoryNotEmptyException) {
-            return e.getMessage() + ": directory not empty";
-        }
-        if (e instanceof FileAlreadyExistsException || e instanceof NotDirectoryException) {
-            return e.getMessage() + " exists, and is not a directory";
-        }
-        if (e instanceof CharacterCodingException) {
-            return "the text is not valid UTF-8";
-        }
-        return Objects.requireNonNullElse(e.getMessage(), e.toString());
+        return switch (e) {
+            case AccessDeniedException _ -> e.getMessage() + ": permission denied";
+            case NoSuchFileException _ -> e.getMessage() + ": no such file or directory";
+            case DirectoryNotEmptyException _ -> e.getMessage() + ": directory not empty";
+            case FileAlreadyExistsException _, NotDirectoryException _ ->
+                e.getMessage() + " exists, and is not a directory";
+            case CharacterCodingException _ -> "the text is not valid UTF-8";
+            default -> Objects.requireNonNullElse(e.getMessage(), e.toString());
+        };
     }
 }

@@ -140,21 +140,21 @@ final class TestBed {
         if (!cluster.isCurrent(event)) {
             return;
         }
-        if (event instanceof NodeEvent.Sent sent) {
-            clients.ownDelay().repliesWaited(clock.timeSince(sent.readAt()));
-            router.route(sent, clock.now());
-        } else if (event instanceof NodeEvent.Started started) {
-            supervisor.started(started.node());
-            router.output().listenTo(started.node());
-        } else if (event instanceof NodeEvent.NotStarted failed) {
-            failed(failed.node(), "could not be started again: " + failed.reason());
-        } else if (event instanceof NodeEvent.Unparsable unparsable && clock.hasStarted()) {
-            router.unparsable(unparsable);
-        } else if (event instanceof NodeEvent.Unparsable unparsable) {
-            failed(unparsable.node(), MessageRouter.describe(unparsable));
-        } else if (event instanceof NodeEvent.Exited exited) {
-            failed(exited.node(), "ended with " + EndOfProcess.describe(exited.status())
-                    + (clock.hasStarted() ? "" : " before it answered init"));
+        switch (event) {
+            case NodeEvent.Sent sent -> {
+                clients.ownDelay().repliesWaited(clock.timeSince(sent.readAt()));
+                router.route(sent, clock.now());
+            }
+            case NodeEvent.Started(int node, _) -> {
+                supervisor.started(node);
+                router.output().listenTo(node);
+            }
+            case NodeEvent.NotStarted(int node, _, String reason) ->
+                failed(node, "could not be started again: " + reason);
+            case NodeEvent.Unparsable line when clock.hasStarted() -> router.unparsable(line);
+            case NodeEvent.Unparsable line -> failed(line.node(), MessageRouter.describe(line));
+            case NodeEvent.Exited(int node, _, int status) -> failed(node, "ended with "
+                    + EndOfProcess.describe(status) + (clock.hasStarted() ? "" : " before it answered init"));
         }
     }
 

@@ -71,9 +71,10 @@ record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
     }
 
     private static Object cell(Object value) {
-        if (value instanceof List<?> words) {
-            return cell(Joiner.on(' ').join(words));
-        }
-        return value instanceof String text ? Spreadsheet.text(text) : value;
+        return switch (value) {
+            case List<?> words -> cell(Joiner.on(' ').join(words));
+            case String text -> Spreadsheet.text(text);
+            case null, default -> value;
+        };
     }
 }

@@ -22,9 +22,11 @@ public record Html(String text) {
     }
 
     private static String safe(Object part) {
-        return part instanceof Html html ? html.text
-                : part instanceof Collection<?> parts ? parts.stream().map(Html::safe).collect(Collectors.joining())
-                : HtmlEscapers.htmlEscaper().escape(String.valueOf(part));
+        return switch (part) {
+            case Html html -> html.text;
+            case Collection<?> parts -> parts.stream().map(Html::safe).collect(Collectors.joining());
+            case null, default -> HtmlEscapers.htmlEscaper().escape(String.valueOf(part));
+        };
     }
 
     /** Encodes a relative path as a URL. */
