@@ -148,6 +148,22 @@ class LauncherIT {
         assertThat(Await.exit(process)).isEqualTo(255);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1.8.0_452, 255", "24.0.2, 255", "25, 0", "26-ea, 0"})
+    void refusesAnOldJava(String version, int status) throws Exception {
+        Path jdk = Files.createDirectories(directory.resolve("jdk/bin")).getParent();
+        Programs.write(jdk.resolve("bin/java"), "#!/bin/sh\necho started\n");
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+        ProcessBuilder builder = launch(directory, checkout().resolve("maelstrom/maelstrom"), "--version");
+        builder.environment().put("JAVA_HOME", jdk.toString());
+
+        Process process = builder.start();
+
+        assertThat(output(process)).contains(status == 0 ? List.of("started") : List.of(version, "JDK 25"))
+                .hasLineCount(1);
+        assertThat(Await.exit(process)).isEqualTo(status);
+    }
+
     /** The second release starts just when the first has put its copy into the cache, and has not locked it yet. */
     @Test
     @Thorough
