@@ -38,9 +38,8 @@ find_archive() {
 # Under Maelstrom a node lives for some seconds, and the options below are chosen for that. To measure one of them,
 # reverse it with --java-opts in an experiment: see counter-bench/doc/experiments.md.
 
-# A node makes little garbage, so a small heap and the serial collector are enough. G1 starts sooner on JDK 17, but it
-# takes more memory, and more CPU time in a flood. Out of memory, a node exits, because some of its threads may have
-# died.
+# A node makes little garbage, so a small heap and the serial collector are enough. G1 takes more memory, and more
+# CPU time in a flood. Out of memory, a node exits, because some of its threads may have died.
 memory="-XX:+UseSerialGC -Xms16m -Xmx128m -XX:+ExitOnOutOfMemoryError -XX:-UsePerfData"
 
 # Only the quick compiler, C1, runs. The optimising compiler, C2, pays only in a flood of millions of requests a second.
@@ -56,9 +55,9 @@ output="-Xlog:all=off:stdout -Xlog:jfr*=error:stderr -XX:+DisplayVMOutputToStder
 run_node() {
     options=$1 program=$2 archive=
     shift 2
-    # In a clone, the build leaves an archive beside the jar. JDK 17 archives no classes of a jar whose path has spaces.
+    # In a clone, the build leaves an archive beside the jar.
     case $jar in
-        "$home"/lib/* | *[:\ ]*) copy_jar ;;
+        "$home"/lib/* | *:*) copy_jar ;;
     esac
     read_user_options "$options"
     is_replaced -XX:SharedArchiveFile= || find_archive $program

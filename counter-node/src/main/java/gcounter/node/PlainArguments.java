@@ -55,7 +55,7 @@ final class PlainArguments {
         }
     }
 
-    /** Does what {@code Enum.valueOf} does, without its reflection, which is slow to start on newer JDKs. */
+    /** Does what {@code Enum.valueOf} does, without its reflection, which is slow to start. */
     private static <E extends Enum<E>> E constant(E[] constants, String name) {
         for (E constant : constants) {
             if (constant.name().equals(name)) {

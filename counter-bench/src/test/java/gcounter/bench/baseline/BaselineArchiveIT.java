@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BaselineArchiveIT {
     private static final String INIT = "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
             + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}\n";
-    /** Only the script's floods initialise this class here. From JDK 24 on, it is loaded with the archive. */
+    /** Only the script's floods initialise this class here. The archive loads it in any case. */
     private static final String REHEARSED = "Initializing 'gcounter/node/wire/ShapeScanner'";
     private static final String LOGS = "-Xlog:class+load:file=classes.log -Xlog:class+init:file=init.log";
 

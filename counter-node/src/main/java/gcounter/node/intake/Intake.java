@@ -41,7 +41,7 @@ public final class Intake extends HandOver {
     private final LongAdder localDelta;
     /**
      * Carries each {@link Event}: a lane that has requests, or a single message such as {@code init} or an add with a
-     * key. It is JCTools' variant without {@code Unsafe}, because newer JDKs warn of that.
+     * key. It is JCTools' variant without {@code Unsafe}, because the JVM warns of that.
      */
     private final MessagePassingQueue<Event> queue = new MpscAtomicArrayQueue<>(EVENTS);
     private final Lane[] lanes;

@@ -112,7 +112,7 @@ public final class TestAuthority {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
             if (algorithm.equals("EC")) {
-                generator.initialize(new ECGenParameterSpec("secp256r1")); // newer JDKs default to a slower curve
+                generator.initialize(new ECGenParameterSpec("secp256r1")); // the default curve is slower
             }
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {

@@ -22,7 +22,7 @@ record EventStream(Path directory, OutputStream out) {
         exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
         exchange.sendResponseHeaders(200, 0);
         try (OutputStream out = exchange.getResponseBody()) {
-            out.flush(); // newer JDKs keep the headers until then
+            out.flush(); // the server keeps the headers until then
             new EventStream(directory, out).run();
         }
     }
