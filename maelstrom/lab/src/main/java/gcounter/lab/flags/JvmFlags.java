@@ -5,10 +5,16 @@ import gcounter.lab.program.Jdk;
 import gcounter.lab.program.NodeJvm;
 import gcounter.services.flags.OptionRules;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** The flags that choose the JDK, the JVM options and the profiler for a test's nodes. Main thread. */
 public final class JvmFlags {
+    private static final int OLDEST_JDK = 25;
+    private static final Pattern FEATURE = Pattern.compile("\\d{1,9}");
+
     @Option(names = "--jdk", paramLabel = "DIR",
             description = "Run the nodes on this JDK (their JAVA_HOME). Default: the one that their launcher finds")
     private Path jdk;
@@ -24,13 +30,18 @@ public final class JvmFlags {
     private Profile profile;
 
     public NodeJvm jvm() {
-        return new NodeJvm(jdk == null ? null : jdk("--jdk", jdk), options.strip());
+        return new NodeJvm(jdk == null ? null : jdk(jdk), options.strip());
     }
 
-    /** Checks that a flag names a JDK, and returns its absolute path. */
-    public static Path jdk(String flag, Path directory) {
-        OptionRules.require(Jdk.version(directory).isPresent(), flag + " is '" + directory
-                + "', and there is no JDK: a directory with bin/java in it is needed");
+    /** Checks that {@code --jdk} names a JDK that is not known to be too old, and returns its absolute path. */
+    static Path jdk(Path directory) {
+        String given = "--jdk is '" + directory + "', ";
+        Optional<String> version = Jdk.version(directory);
+        OptionRules.require(version.isPresent(),
+                given + "and there is no JDK: a directory with bin/java in it is needed");
+        Matcher feature = FEATURE.matcher(version.get());
+        OptionRules.require(!feature.lookingAt() || Integer.parseInt(feature.group()) >= OLDEST_JDK,
+                given + "which is version " + version.get() + ": JDK " + OLDEST_JDK + " or newer is needed");
         return directory.toAbsolutePath().normalize();
     }
 

@@ -18,7 +18,7 @@ public final class VariantFlags {
     private List<String> revisions = List.of();
 
     @Option(names = "--jdk", paramLabel = "[NAME=]DIR",
-            description = "Compare with nodes on another JDK: --jdk 25=/usr/lib/jvm/jdk-25. Repeatable. Default: none")
+            description = "Compare with nodes on another JDK: --jdk 26=/usr/lib/jvm/jdk-26. Repeatable. Default: none")
     private List<String> jdks = List.of();
 
     @Option(names = {"--java-opts", "--jvm-opts"}, paramLabel = "[NAME=]OPTIONS",
@@ -35,7 +35,7 @@ public final class VariantFlags {
         variants.remove(now);
         variants.add(now);
         for (Named one : named("--jdk", jdks)) {
-            String jdk = JvmFlags.jdk("--jdk", Path.of(one.value())).toString();
+            String jdk = JvmFlags.jdk(Path.of(one.value())).toString();
             variants.add(new Variant(one.name(), now.revision(), jdk, ""));
         }
         for (Named one : named("--java-opts", options)) {
