@@ -25,10 +25,26 @@ jobs:
       - name: Install the tools
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends ca-certificates git maven openjdk-17-jdk-headless
+          apt-get install -q -y --no-install-recommends ca-certificates curl git libatomic1 # Node.js needs libatomic1
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the upgrade builds the latest release
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v6 # for the tests of the node in JavaScript
+        with:
+          node-version: 26
+      - &install-maven
+        name: Install Maven
+        env:
+          VERSION: 3.10.3
+        run: |
+          curl --fail --location --retry 3 --output "$RUNNER_TEMP/maven.tar.gz" \
+            "https://archive.apache.org/dist/maven/maven-3/$VERSION/binaries/apache-maven-$VERSION-bin.tar.gz"
+          tar -xzf "$RUNNER_TEMP/maven.tar.gz" -C "$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
       - &cache-maven
         uses: actions/cache@v5
         with:
@@ -56,11 +72,13 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - &install-java
+        uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - *install-maven
       - name: Install the tools
         run: |
           sudo apt-get update -q
@@ -86,11 +104,8 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - *install-java
+      - *install-maven
       - name: Test the node
         run: mvn --batch-mode --no-transfer-progress -Dthorough -pl counter-node verify
       - name: Run the stress tests
@@ -99,22 +114,8 @@ jobs:
           .ci/jcstress
       - *keep-reports
 
-  newest-jdk:
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25 # the newest with long-term support
-          cache: maven
-      - name: Build and test
-        run: mvn --batch-mode --no-transfer-progress verify
-      - *keep-reports
-
   debian-13:
-    # Has only what the README names, and so not even git.
+    # Has only what the README names, and curl to download Maven. So it has not even git.
     runs-on: ubuntu-latest
     container:
       image: debian:13
@@ -124,7 +125,8 @@ jobs:
       - name: Install the tools
         run: |
           apt-get update -q
-          apt-get install -q -y --no-install-recommends default-jdk-headless maven
+          apt-get install -q -y --no-install-recommends ca-certificates curl openjdk-25-jdk-headless
+      - *install-maven
       - uses: actions/checkout@v5
       - *cache-maven
       - name: Run the README's commands
@@ -139,11 +141,8 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 21
-          cache: maven
+      - *install-java
+      - *install-maven
       - name: Run the README's commands
         run: |
           maelstrom/maelstrom test -w g-counter --bin maelstrom/counter \
