@@ -28,7 +28,9 @@ public final class Page {
             "sha256-sXGrI21CzJxP52ISL/XEbip/VQVRIrBB0tlG0aYvKps=",
             "sha256-1TIN0FbGJ2liWrQDiTmffL5E9+Jz5G0BRfpqXLOdUC8=",
             "sha256-dAKGX0WiM0N1cwG4XQBuECWb6/LPHSmd6EUEEbWAKUE=",
-            "sha256-veEcMxZAewMDOkoAHomKB+JMZcrTnWzEzohbEJDkqfQ=");
+            "sha256-veEcMxZAewMDOkoAHomKB+JMZcrTnWzEzohbEJDkqfQ=",
+            "sha256-cMQDnRx7GeXT1IS+pfz4jZta+z2N6/RdZTdWnZKsNYw=",
+            "sha256-+41wBfEPrcHOmSoFu2sppgAAHasTOgnLFV9N/7zDkPQ=");
 
     private final StringBuilder body = new StringBuilder();
     private final String title;
