@@ -20,7 +20,8 @@ public enum Release {
     FD948D07("fd948d07"),
     ACE35CF0("ace35cf0"),
     E903BB3E("e903bb3e"),
-    C85BE85B("c85be85b");
+    C85BE85B("c85be85b"),
+    R530E4878("530e4878");
 
     /** 1.14.0 stored this value of an inherited property, in its failed test and in its experiment. */
     public static final String PASSWORD = "made-up-password";

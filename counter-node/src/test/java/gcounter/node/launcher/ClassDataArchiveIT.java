@@ -48,7 +48,7 @@ class ClassDataArchiveIT {
 
     @BeforeEach
     void copy() throws IOException {
-        home = dir.toRealPath().resolve("house"); // JDK 17 archives no classes of a jar whose path has spaces
+        home = dir.toRealPath().resolve("a house");
         for (String file : FILES) {
             Path to = home.resolve(file);
             Files.createDirectories(to.getParent());

@@ -90,7 +90,7 @@ class NodeStartIT {
 
     /**
      * The JVM is slow to link its first lambda, which would delay the start of each node. The node runs without its
-     * archive, because from JDK 24 on that loads all its lambdas at the start.
+     * archive, because that loads all its lambdas at the start.
      */
     @Test
     void linksNoLambdaToStartInALargeCluster() throws Exception {

@@ -46,11 +46,26 @@ class StoredKeysIT {
                 .POST(HttpRequest.BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
     }
 
-    /** Writes the keys by etcd's own HTTP, which takes them as it gave them: in Base64. */
+    /** Returns the end of {@code keys-complete} in the etcd that gave this answer. */
+    private static String cluster(JsonNode answer) {
+        return "@" + Long.toHexString(Long.parseUnsignedLong(answer.at("/header/cluster_id").asString()));
+    }
+
+    /**
+     * Writes the keys by etcd's own HTTP, which takes them as it gave them: in Base64. Replaces etcd's cluster id,
+     * because the daemon would otherwise see a restore, and pause adds with keys.
+     */
     private void restore(Release release, EtcdMembers members) throws IOException, InterruptedException {
-        for (JsonNode pair : release.json("etcd.json").path("kvs")) {
+        JsonNode stored = release.json("etcd.json");
+        JsonNode today = new ObjectMapper().readTree(post(members.uris().get(0).resolve("v3/maintenance/status"), "{}")
+                .body());
+        for (JsonNode pair : stored.path("kvs")) {
+            byte[] bytes = Base64.getDecoder().decode(pair.path("value").asString());
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            String value = Base64.getEncoder().encodeToString(
+                    text.replace(cluster(stored), cluster(today)).getBytes(StandardCharsets.UTF_8));
             HttpResponse<String> answer = post(members.uris().get(0).resolve("v3/kv/put"), "{\"key\":"
-                    + pair.path("key") + ",\"value\":" + pair.path("value") + "}");
+                    + pair.path("key") + ",\"value\":\"" + value + "\"}");
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         }
     }
