@@ -11,6 +11,9 @@ updates:
       libraries:
         patterns: ["*"]
         exclude-patterns: ["*-plugin", "org.pitest:*"]
+    # pom.xml holds this back, and says why.
+    ignore:
+      - dependency-name: org.apache.maven.plugins:maven-enforcer-plugin
 
   - package-ecosystem: github-actions
     directory: /
