@@ -133,7 +133,8 @@ class ClaimTest extends ProtocolTest {
     @ParameterizedTest
     @ValueSource(strings = {"{\"owner\":\"older\"}", "{\"total\":5}", "{\"owner\":1,\"total\":5}",
         "{\"owner\":\"older\",\"total\":-1}", "{\"owner\":\"older\",\"total\":-2}",
-        "{\"owner\":\"older\",\"total\":5.0}", "{\"owner\":\"older\",\"total\":9223372036854775808}"})
+        "{\"owner\":\"older\",\"total\":5.0}", "{\"owner\":\"older\",\"total\":9223372036854775808}",
+        "{\"owner\":\"older\",\"total\":5,\"slots\":1e10}", "{\"owner\":\"older\",\"total\":5,\"slots\":\"2\"}"})
     void stopsAtWhatIsNoSlot(String value) {
         reply(call(reply(call(init()), error(22))), found(value));
         assertThat(node.flusher().failure()).contains("no slot of this counter");
