@@ -1,6 +1,5 @@
 package gcounter.bench.tool.results;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import gcounter.bench.tool.catalog.ResultKey;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
@@ -17,7 +16,6 @@ import tools.jackson.databind.JsonNode;
  * @param forks        how many were planned. After an exception, JMH writes the data of the earlier forks
  * @param rounds       our own field: the n-th forks of entries with the same value shared a round
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 record JmhEntry(String benchmark, String mode, String measuredMode, int threads, Map<String, String> params,
         int forks, String rounds, JmhMetric primaryMetric, Map<String, JmhMetric> secondaryMetrics) {
     JmhEntry {

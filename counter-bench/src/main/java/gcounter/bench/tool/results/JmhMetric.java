@@ -1,7 +1,6 @@
 package gcounter.bench.tool.results;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import gcounter.lab.measurement.Unit;
@@ -22,7 +21,6 @@ import org.openjdk.jmh.util.Statistics;
  * @param scoreError       only shown; no verdict uses it, because JMH treats iterations as independent
  * @param rawDataHistogram takes the place of {@code rawData} if single operations were sampled
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, Double> scorePercentiles,
         List<Fork> rawData, List<SampledFork> rawDataHistogram) {
     // A warm-up is called too short only with this many iterations in each fork, and in all forks together.
@@ -67,8 +65,8 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
         scoreError = Objects.requireNonNullElse(scoreError, Double.NaN);
         scoreUnit = Objects.requireNonNullElse(scoreUnit, "");
         scorePercentiles = Objects.requireNonNullElse(scorePercentiles, Map.of());
-        rawData = Objects.requireNonNullElse(rawData, List.of());
-        rawDataHistogram = Objects.requireNonNullElse(rawDataHistogram, List.of());
+        rawData = rawData == null ? List.of() : List.copyOf(rawData);
+        rawDataHistogram = rawDataHistogram == null ? List.of() : List.copyOf(rawDataHistogram);
     }
 
     /** Returns the largest number of iterations in a fork. */

@@ -27,8 +27,9 @@ public final class Json {
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING)
             .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
-            // A file of another release may lack a number.
+            // A file of another release may lack a number, or have further fields.
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             // Readers take one value at a time from a longer text.
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();

@@ -32,7 +32,7 @@ public record KeyValueRequest(Kind kind, JsonNode key, JsonNode from, JsonNode t
 
     /** Reads a request's body. */
     public static KeyValueRequest of(ObjectNode body) throws ServiceException {
-        String type = body.path("type").asString("");
+        String type = body.path("type").asString("null");
         return switch (type) {
             case "read" ->
                 new KeyValueRequest(Kind.READ, field(body, "key"), null, null, false, keys(body.path("keys")));

@@ -9,7 +9,7 @@ final class TimestampOracle implements Service {
 
     @Override
     public ObjectNode handle(String client, ObjectNode body) throws ServiceException {
-        String type = body.path("type").asString("");
+        String type = body.path("type").asString("null");
         if (!type.equals("ts")) {
             throw new ServiceException(ErrorCode.NOT_SUPPORTED,
                     "lin-tso understands ts, but not '" + type + "'");
