@@ -8,6 +8,7 @@ import gcounter.bench.tool.runner.RevisionCheck;
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Variant;
+import gcounter.lab.flags.JvmFlags;
 import gcounter.lab.flags.VariantFlags;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.Profiler;
@@ -108,6 +109,9 @@ final class RunCommand implements Callable<Integer> {
             if (!options.shouldFailOnError().orElse(true)) {
                 throw new CommandLineOptionException("-foe false is not possible, because a comparison needs all of its"
                         + " variants; -e PATTERN leaves a benchmark out");
+            }
+            if (options.getJvm().hasValue()) {
+                JvmFlags.checkJava("-jvm", Path.of(options.getJvm().get()));
             }
             return run(options);
         }

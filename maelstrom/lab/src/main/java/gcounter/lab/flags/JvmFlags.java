@@ -39,10 +39,20 @@ public final class JvmFlags {
         Optional<String> version = Jdk.version(directory);
         OptionRules.require(version.isPresent(),
                 given + "and there is no JDK: a directory with bin/java in it is needed");
-        Matcher feature = FEATURE.matcher(version.get());
-        OptionRules.require(!feature.lookingAt() || Integer.parseInt(feature.group()) >= OLDEST_JDK,
-                given + "which is version " + version.get() + ": JDK " + OLDEST_JDK + " or newer is needed");
+        requireRecent(given, version.get());
         return directory.toAbsolutePath().normalize();
+    }
+
+    /** Checks that a flag names a {@code java} that is not known to be too old. It may be a script of the user. */
+    public static void checkJava(String flag, Path java) {
+        Jdk.homeOf(java).flatMap(Jdk::version)
+                .ifPresent(version -> requireRecent(flag + " is '" + java + "', ", version));
+    }
+
+    private static void requireRecent(String given, String version) {
+        Matcher feature = FEATURE.matcher(version);
+        OptionRules.require(!feature.lookingAt() || Integer.parseInt(feature.group()) >= OLDEST_JDK,
+                given + "which is version " + version + ": JDK " + OLDEST_JDK + " or newer is needed");
     }
 
     public Profile profile() {

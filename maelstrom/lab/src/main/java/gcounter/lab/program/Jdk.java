@@ -38,7 +38,8 @@ public final class Jdk {
         return SearchPath.find("java", environment).flatMap(Jdk::homeOf);
     }
 
-    private static Optional<Path> homeOf(Path java) {
+    /** Returns the directory of the JDK that has this {@code bin/java}. */
+    public static Optional<Path> homeOf(Path java) {
         try {
             return Optional.of(java.toRealPath().getParent().getParent());
         } catch (IOException _) {

@@ -38,6 +38,14 @@ class JvmFlagsTest {
                 .hasMessageContainingAll(jdk.toString(), version, "JDK 25");
     }
 
+    @Test
+    void refusesTheJavaOfAnOldJdk() throws IOException {
+        release("17.0.15");
+        Path java = Files.createFile(Files.createDirectory(jdk.resolve("bin")).resolve("java"));
+
+        assertThatThrownBy(() -> JvmFlags.checkJava("-jvm", java)).hasMessageContainingAll("-jvm", "17.0.15", "JDK 25");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"25", "25.0.3+9-LTS", "26-ea"})
     void acceptsANewJdk(String version) throws IOException {
