@@ -13,6 +13,7 @@
  *
  * <p>The baselines are built to win. They have the product's JVM options and its rehearsal, which {@code --rehearsal}
  * limits. Each has its own class-data archive, and they use neither logging nor reflection while they serve.
+ * Like the flusher, they take events without a pattern {@code switch}, because linking one slows the start.
  * {@code BaselineNodeIT} runs each baseline that stores its adds in the workbench, with the faults that it can stand.
  */
 package gcounter.bench.baseline;
