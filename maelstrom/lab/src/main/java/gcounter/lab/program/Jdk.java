@@ -41,7 +41,7 @@ public final class Jdk {
     /** Returns the directory of the JDK that has this {@code bin/java}. */
     public static Optional<Path> homeOf(Path java) {
         try {
-            return Optional.of(java.toRealPath().getParent().getParent());
+            return Optional.of(java.toRealPath()).map(Path::getParent).map(Path::getParent);
         } catch (IOException _) {
             return Optional.empty();
         }
