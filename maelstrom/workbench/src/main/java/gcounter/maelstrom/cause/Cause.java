@@ -17,8 +17,7 @@ record Cause(CauseKind kind, String finding, List<Step> steps, String advice, In
 
     /** @param steps about six, in any order */
     Cause(CauseKind kind, String finding, List<Step> steps, String advice) {
-        List<Step> inOrder = steps.stream().distinct().sorted(Steps.ORDER).toList();
-        this(kind, finding, inOrder, advice, null);
+        this(kind, finding, steps.stream().distinct().sorted(Steps.ORDER).toList(), advice, null);
     }
 
     /** The first finding. Later searches don't run. */
