@@ -3,6 +3,7 @@ package gcounter.maelstrom.daemon;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
 import gcounter.maelstrom.cli.Main;
+import gcounter.services.json.Json;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
 import java.io.PrintWriter;
@@ -17,7 +18,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /** The command {@code load} on a thread of its own, so that a test can do things to the cluster meanwhile. */
 final class BackgroundLoad implements AutoCloseable {
@@ -70,7 +70,7 @@ final class BackgroundLoad implements AutoCloseable {
     }
 
     JsonNode results() throws Exception {
-        return new ObjectMapper().readTree(out.toString());
+        return Json.MAPPER.readTree(out.toString()); // the verdict follows the JSON
     }
 
     /** All that the command has written. */
