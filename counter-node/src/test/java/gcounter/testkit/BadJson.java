@@ -14,7 +14,7 @@ import tools.jackson.databind.util.RawValue;
 public final class BadJson {
     /** The deepest is within our limit of 1,000 levels, but beyond the 500 of {@code JsonNode.toString}. */
     private static final List<String> ODD_VALUES = List.of("null", "true", "{}", "{\"a\":null}", "[]", "[null]", "[{}]",
-            "\"\"", "\"text\"", "\"NaN\"", "\"😀\"", "-1", "1.5", "1e30", "-1e999", "4294967296",
+            "\"\"", "\"text\"", "\"NaN\"", "\"\\ud83d\\ude00\"", "-1", "1.5", "1e30", "-1e999", "4294967296",
             "9".repeat(20), "9".repeat(400), "[".repeat(600) + "]".repeat(600));
 
     private BadJson() {
