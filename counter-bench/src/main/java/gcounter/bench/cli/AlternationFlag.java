@@ -10,9 +10,10 @@ final class AlternationFlag {
     /** Null if neither form is given. */
     @Option(names = "--alternate", negatable = true,
             description = "Whether the forks of a round alternate with each iteration, which narrows the intervals on a"
-                + " noisy machine. Up to " + Alternation.MAX_FORKS + " forks are then alive at once. Default: only in"
-                + " our benchmarks inside one JVM, and not with -jvm, -jvmArgs and the like, or a -prof other than gc,"
-                + " because live forks might want the same port or file.")
+                + " noisy machine. Up to " + Alternation.MAX_FORKS + " forks are then alive at once. After kill -9,"
+                + " their child processes stay. Default: only in our benchmarks inside one JVM, and not with -jvm,"
+                + " -jvmArgs and the like, or a -prof other than gc, because live forks might want the same port or"
+                + " file.")
     private Boolean isWanted;
 
     Alternation alternation() {

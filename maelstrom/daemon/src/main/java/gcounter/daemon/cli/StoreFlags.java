@@ -58,7 +58,8 @@ final class StoreFlags {
     private Path key;
 
     @Option(names = "--etcd-user", paramLabel = "NAME",
-            description = "The user to log in to etcd as. Default: no login")
+            description = "The user to log in to etcd as. It has to read and write the prefix CLUSTER/. "
+                + "Default: no login")
     private String user;
 
     @Option(names = "--etcd-password-file", paramLabel = "FILE",

@@ -11,11 +11,13 @@ public final class TlsFlags {
                 + "turns on TLS 1.3 with certificates on both sides. Default: none, no TLS")
     private Path authority;
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "This side's certificate, PEM. Default: none")
+    @Option(names = "--tls-cert", paramLabel = "FILE",
+            description = "This side's certificate, PEM, followed by its issuers in their order. Default: none")
     private Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE",
-            description = "This side's private key, PEM, unencrypted. Default: none")
+            description = "This side's private key, PEM, unencrypted: PKCS#8, SEC 1 or PKCS#1. It may be in the "
+                + "certificate's file. Default: none")
     private Path key;
 
     /** The credentials; null for no TLS. */

@@ -139,8 +139,9 @@ final class TestFlags {
 
     @Option(names = "--kv", paramLabel = "STORE", defaultValue = "memory", hideParamSyntax = true,
             description = "Where seq-kv and the other services run. memory: in this process, with the same weak "
-                + "consistency as Maelstrom's. etcd=http://HOST:PORT,...: seq-kv and lin-kv on etcd, with these "
-                + "members (not in Maelstrom). The test deletes its keys at the end. Default: ${DEFAULT-VALUE}")
+                + "consistency as Maelstrom's. etcd=http://HOST:PORT,...: only seq-kv and lin-kv, both linearizable, "
+                + "on etcd with these members (not in Maelstrom). The test deletes its keys at the end. "
+                + "Default: ${DEFAULT-VALUE}")
     private String kv;
 
     @Option(names = "--checks", paramLabel = "RULES", defaultValue = "all",
