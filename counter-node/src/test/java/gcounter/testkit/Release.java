@@ -10,6 +10,11 @@ import tools.jackson.databind.ObjectMapper;
 /**
  * The releases that first stored a form, oldest first. Each has a directory, named by its commit, with its results and
  * etcd's keys. Beside these directories are the lists of what all releases have offered.
+ *
+ * <p>To record a release, repeat the commands that the latest one's files name, and replace the path of your clone by
+ * {@code /home/user/gcounter}. {@code stale.py} is any node that keeps the counter under one key, and reads it without
+ * writing first. {@code expected.json} has the figures that the release prints, and {@code StoredKeysIT} describes
+ * {@code etcd.json}.
  */
 public enum Release {
     B89B819("b89b819"),

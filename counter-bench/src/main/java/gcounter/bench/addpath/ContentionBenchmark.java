@@ -17,7 +17,8 @@ import org.openjdk.jmh.infra.ThreadParams;
  * is sound here, because the handlers are the limit. The buffers are mostly near empty, also with bursts, so few of the
  * adds that an iteration counts are still waiting at its end.
  *
- * <p>Run with {@code counter-bench/bench run ContentionBenchmark}.
+ * <p>Run with {@code counter-bench/bench run ContentionBenchmark}. It has 50 iterations, so {@code -r 1s} without
+ * {@code -i} measures for 50 s.
  */
 @Measurement(iterations = 50, time = 20, timeUnit = TimeUnit.MILLISECONDS)
 public class ContentionBenchmark extends AbstractAddPathBenchmark {

@@ -6,7 +6,7 @@ public enum IdleStrategy {
     park,
     /** The flusher polls all the time, the handler for some milliseconds. Both let other threads run. */
     yield,
-    /** Like yield, but lets no other thread run: the shortest hand-over, for up to two cores. */
+    /** Like yield, but lets no other thread run, so it occupies up to two cores. */
     spin;
 
     /** Waits between two polls. */

@@ -22,6 +22,10 @@ import java.util.concurrent.Semaphore;
  * <li>A twentieth is for the cached names of clients. With the default heap, 16 connections may cache 4,096 names
  *     each. The other connections keep 8 names between reads.
  * </ul>
+ *
+ * <p>Each connection also takes an open file: those of {@code --max-clients}, as many new ones but at least 1,024, and
+ * those to {@code --health}. Beyond these, the daemon needs two files for each peer, six for each processor, and about
+ * 50 for itself and etcd.
  */
 public final class ClientLimits {
     // Each kind may take one in so many bytes of the heap.

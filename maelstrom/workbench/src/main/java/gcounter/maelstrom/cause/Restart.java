@@ -17,7 +17,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Evidence that a node lost its state in a kill: the last value before it, and the first write or read after it. */
+/**
+ * Evidence that a node lost its state in a kill: the last value before it, and the first write or read after it.
+ *
+ * <p>A restart is blamed only for a loss that was not there before the kill. Some nodes miss their own acknowledged
+ * adds in their reads even if nobody kills them, so a low read after a restart proves nothing. Such a node has to read
+ * less after the kill than before it, or to lower the stored value.
+ */
 final class Restart {
     private static final String STORE_AND_LOAD = "A kill erases the memory. Each add has to be stored before add_ok, "
             + "and a restarted node has to recover the adds of all nodes.";

@@ -32,13 +32,17 @@ public record RateResult(double asked, Double achieved, Double missing, Limit li
         return new RateResult(asked, achieved, null, null, null, null, null);
     }
 
-    /** The bottleneck of a test. */
+    /** The bottleneck of a test that fell more than 1 % short of its rate. */
     public enum Limit {
         /** The test kept up with its rate. */
         NONE,
+        /** A thread of the workbench kept a core busy, or the workbench stalled. */
         WORKBENCH,
+        /** A node was busy, slow or down, or did not answer. */
         NODE,
+        /** No core was free, or the CPU quota was used up. */
         MACHINE,
+        /** All clients were waiting for replies. */
         CONCURRENCY;
 
         /** The name in the results; null for {@link #NONE}. */
