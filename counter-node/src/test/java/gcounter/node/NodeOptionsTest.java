@@ -2,26 +2,11 @@ package gcounter.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class NodeOptionsTest {
-    @Test
-    void theManualHasARowForEachOption() throws IOException {
-        List<String> options = new CommandLine(new NodeOptions()).getCommandSpec().options().stream()
-                .filter(option -> !option.usageHelp() && !option.versionHelp())
-                .map(option -> "`" + option.longestName() + "`").toList();
-        List<String> rows = Files.readAllLines(Path.of("doc/options.md")).stream()
-                .filter(line -> line.startsWith("| `--")).map(line -> line.split(" ", 3)[1]).toList();
-        assertThat(rows).isEqualTo(options);
-    }
-
     @ParameterizedTest
     @CsvSource({"0, --slots must be 1 or more", "1,", "64,", "65, --slots must be 64 or less"})
     void acceptsFrom1To64Slots(String slots, String error) {

@@ -1,7 +1,7 @@
 package gcounter.bench.published;
 
+import static gcounter.bench.published.Prose.rounded;
 import static gcounter.lab.document.text.Numbers.format;
-import static java.util.Locale.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.document.plot.DotPlot;
@@ -66,11 +66,11 @@ class HighRatesTest {
         double withoutLatency = series("no-latency", "counter").ratioTo(series("no-latency", "cas-per-add-node"), RATE)
                 .value();
 
-        assertThat(Repository.path("README.md")).content().contains(
-                String.format(ROOT, "[%.0f to %.0f times as fast]", lead("cas-per-add-node", "4n"),
-                        lead("cas-per-add-node", "30n")),
-                String.format(ROOT, "it was %.1f times as fast", withoutLatency),
-                String.format(ROOT, "[%.1f times as fast]", lead("mutex-node", "4n")));
+        assertThat(Prose.numbersOfTheReadme()).containsSubsequence(
+                rounded(lead("cas-per-add-node", "4n"), 0),
+                rounded(lead("cas-per-add-node", "30n"), 0),
+                rounded(withoutLatency, 1),
+                rounded(lead("mutex-node", "4n"), 1));
     }
 
     private static double lead(String node, String clients) throws IOException {

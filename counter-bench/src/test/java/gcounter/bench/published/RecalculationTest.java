@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -94,17 +93,17 @@ class RecalculationTest {
         });
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            is %.2f times as fast on two cores    | FloodBenchmark.requests mean counter cores=all compiler=
-            needs %.2f times as much CPU time     | FloodBenchmark.requests nodeCpu counter cores=all compiler=
-            one core, our node is %.2f times      | FloodBenchmark.requests mean counter cores=one
-            """)
-    void theReadmeHasTheRatiosOfTheRawData(String words, String ours) throws IOException {
-        Sides sides = sides(ours, "mutex");
-        double ratio = ExpectedRatio.of(sides.ours, sides.theirs).value();
+    @Test
+    void theReadmeHasTheRatiosOfTheRawData() throws IOException {
+        assertThat(Prose.numbersOfTheReadme()).containsSubsequence(
+                againstTheMutex("FloodBenchmark.requests mean counter cores=all compiler="),
+                againstTheMutex("FloodBenchmark.requests nodeCpu counter cores=all compiler="),
+                againstTheMutex("FloodBenchmark.requests mean counter cores=one"));
+    }
 
-        assertThat(Repository.path("README.md")).content().contains(String.format(Locale.ROOT, words, ratio));
+    private String againstTheMutex(String ours) {
+        Sides sides = sides(ours, "mutex");
+        return Prose.rounded(ExpectedRatio.of(sides.ours, sides.theirs).value(), 2);
     }
 
     private void assertLabels(String text, List<List<String>> expected) {

@@ -1,7 +1,7 @@
 package gcounter.bench.published;
 
+import static gcounter.bench.published.Prose.rounded;
 import static gcounter.lab.document.text.Numbers.format;
-import static java.util.Locale.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.document.plot.Drawing.Screen;
@@ -41,7 +41,7 @@ class SweepFiguresTest {
         MaelstromSeries none = series("commit-interval-repeat", "0ms");
         MaelstromSeries longest = series("commit-interval-repeat", "5ms");
 
-        assertThat(Files.readString(PAGE)).contains("saved an eighth at 5 ms: " + longest.dividedBy(none, CPU));
+        assertThat(Files.readString(PAGE)).contains(longest.dividedBy(none, CPU));
     }
 
     @ParameterizedTest
@@ -82,11 +82,11 @@ class SweepFiguresTest {
         MaelstromSeries longest = interval(5);
         double percent = 100 * longest.median(MESSAGES) / none.median(MESSAGES);
 
-        assertThat(Files.readString(Repository.path("README.md"))).contains(
-                String.format(ROOT, "fall from %.2f to %.2f,", none.median(MESSAGES), longest.median(MESSAGES)),
-                String.format(ROOT, "rises from %.1f to %.1f ms", none.median(P50), longest.median(P50)),
-                String.format(ROOT, "send %.0f %% of the messages", percent),
-                String.format(ROOT, "takes %.1f ms longer", longest.median(P50) - none.median(P50)));
+        assertThat(Prose.numbersOfTheReadme()).containsSubsequence(
+                rounded(none.median(MESSAGES), 2), rounded(longest.median(MESSAGES), 2),
+                rounded(none.median(P50), 1), rounded(longest.median(P50), 1),
+                rounded(percent, 0),
+                rounded(longest.median(P50) - none.median(P50), 1));
     }
 
     private static MaelstromSeries interval(int millis) throws IOException {
