@@ -52,15 +52,10 @@
         <include>counter-bench/src/main/java/gcounter/bench/addpath/package-info.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/Pacing.java</include>
         <include>counter-node/src/main/java/gcounter/node/store/Pairing.java</include>
-        <include>counter-node/src/main/java/gcounter/node/store/RoundTripTimer.java</include>
-        <include>maelstrom/lab/src/main/java/gcounter/lab/report/SummaryRows.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/comparison/Comparison.java</include>
         <include>maelstrom/lab/src/main/java/gcounter/lab/stats/Winsorized.java</include>
-        <include>maelstrom/services/src/main/java/gcounter/services/etcd/CanonicalJson.java</include>
-        <include>maelstrom/services/src/main/java/gcounter/services/etcd/Login.java</include>
         <include>maelstrom/services/src/main/java/gcounter/services/etcd/Members.java</include>
-        <include>maelstrom/services/src/main/java/gcounter/services/etcd/Patience.java</include>
-        <include>maelstrom/services/src/main/java/gcounter/services/etcd/StoreChoice.java</include>
+        <include>maelstrom/workbench/src/main/java/gcounter/maelstrom/results/TestResults.java</include>
       </includes>
       <fileMode>0644</fileMode>
     </fileSet>

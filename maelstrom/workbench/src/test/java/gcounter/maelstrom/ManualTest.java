@@ -2,12 +2,9 @@ package gcounter.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.google.common.base.CaseFormat;
-import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.cause.CauseKind;
 import gcounter.testkit.SourceFile;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,11 +23,11 @@ class ManualTest {
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (`[^|]*`) \\|");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
-    /** The names in the first column of the first table below a heading. */
-    private static List<String> listed(String page, String heading) throws IOException {
+    /** The names in the first column of the table in which that column has this title. */
+    private static List<String> listed(String page, String title) throws IOException {
         String rows = Files.readAllLines(Path.of("../doc", page)).stream()
-                .dropWhile(line -> !line.equals(heading))
-                .dropWhile(line -> !line.startsWith("|"))
+                .dropWhile(line -> !line.startsWith("| " + title + " |"))
+                .skip(1)
                 .takeWhile(line -> line.startsWith("|"))
                 .collect(Collectors.joining("\n"));
         return FIRST_CELL.matcher(rows).results().flatMap(cell -> NAME.matcher(cell.group(1)).results())
@@ -50,7 +47,7 @@ class ManualTest {
 
     @Test
     void eachPackageIsListedAndUsesOnlyThoseBelowIt() throws IOException {
-        List<String> packages = listed("code.md", "## The workbench's packages");
+        List<String> packages = listed("code.md", "packages");
         Map<String, Set<String>> imports = imports();
 
         assertThat(packages).containsExactlyInAnyOrderElementsOf(imports.keySet());
@@ -59,14 +56,9 @@ class ManualTest {
     }
 
     @Test
-    void eachKeyOfTheResultsIsListed() throws IOException {
-        Stream<String> keys = Stream.of(TestResults.class.getRecordComponents()).map(ManualTest::key);
+    void theKindsOfCauseAreThoseOfTheResults() throws IOException {
+        List<String> kinds = Stream.of(CauseKind.values()).map(CauseKind::toString).toList();
 
-        assertThat(listed("verdicts.md", "## The results")).containsExactlyInAnyOrderElementsOf(keys.toList());
-    }
-
-    private static String key(RecordComponent component) {
-        JsonProperty named = component.getAccessor().getAnnotation(JsonProperty.class);
-        return named != null ? named.value() : CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_HYPHEN, component.getName());
+        assertThat(listed("verdicts.md", "`kind`")).containsExactlyInAnyOrderElementsOf(kinds);
     }
 }

@@ -18,8 +18,6 @@ import gcounter.maelstrom.store.TimedMessage;
 import gcounter.testkit.BadJson;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +28,6 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -472,15 +469,6 @@ class DiagnosisTest {
         Simulation oneClientEach = new Simulation(new Setup(Design.POLLED_KEYS, Set.of(Mistake.RACE), Set.of(), 0));
         assertThat(oneClientEach.run().valid()).isEqualTo(Verdict.INVALID);
         assertThat(oneClientEach.diagnose().orElseThrow().advice()).doesNotContain("1n");
-    }
-
-    @Test
-    void theManualListsEachKindOfCause() throws IOException {
-        String page = Files.readString(Path.of("../doc/verdicts.md"));
-        String section = page.substring(page.indexOf("## The causes"), page.indexOf("## How sure"));
-        Stream<String> listed = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|").matcher(section).results()
-                .map(row -> row.group(1)).skip(1);
-        assertThat(listed).containsExactlyElementsOf(Stream.of(CauseKind.values()).map(CauseKind::toString).toList());
     }
 
     /** The first test in which the mistake shows, among those with the clients and deltas of a seed. */
