@@ -109,7 +109,8 @@
             <configuration>
               <target>
                 <delete dir="${project.build.directory}/class-data"/>
-                <exec executable="${project.basedir}/src/build/archive-classes">
+                <exec executable="sh">
+                  <arg file="${project.basedir}/src/build/archive-classes"/>
                   <arg value="${java.home}"/>
                   <arg value="${project.build.directory}/counter-node-app.jar"/>
                   <arg value="${project.build.directory}/class-data/counter${java.home}"/>

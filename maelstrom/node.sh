@@ -9,9 +9,36 @@ same_time() {
     [ -f "$1" ] && [ -f "$2" ] && [ ! "$1" -nt "$2" ] && [ ! "$1" -ot "$2" ]
 }
 
+# Fails if $jar is that of a clone, and does not match the sources. Maelstrom would not wait for a build.
+check_sources() {
+    module=${jar#"$home"/}
+    module=${module%%/*}
+    [ -n "${GCOUNTER_JARS_CHECKED:-}" ] || [ ! -f "$home/.mvn/checksum" ] || sh "$home/.mvn/checksum" check "$module" ||
+        fail "$jar does not match its sources: run 'mvn -Dquick package' in $home"
+}
+
+# Sets $shaping to those of $user_options that the JVM requires an archive to be made with, and $shape to a name for
+# them. They change the layout of objects, or the modules. From 32 GiB on, a heap has no compressed pointers.
+find_shaping_options() {
+    shaping= shape=
+    for option in $user_options; do
+        parse_option "$option"
+        case $flag in
+            UseZGC | UseCompressed* | UseCompactObjectHeaders | CompactStrings | ObjectAlignmentInBytes) ;;
+            --add-exports=* | --add-modules=* | --add-opens=* | --add-reads=* | --enable-native-access=*) ;;
+            MaxHeapSize) [ "$bytes" -gt $((31 << 30)) ] || continue ;;
+            *) continue ;;
+        esac
+        option=${option#[\"\']}
+        option=${option%[\"\']}
+        shaping="$shaping $option"
+        shape=$shape,${option#-XX:}
+    done
+}
+
 # find_archive CLASS [ARGUMENT...]: sets $archive to the class-data archive of $jar, which halves a node's start time.
-# Each launcher has its own, because the programs of one jar load different classes. The script archive-classes makes
-# the archive, and explains which classes it holds.
+# Each launcher has its own, because the programs of one jar load different classes. So has each set of options that
+# shape it. The script archive-classes makes the archive, and explains which classes it holds.
 #
 # An archive only fits the jar and the JDK that it was made from, and the JVM silently ignores any other. So two stamp
 # files record their modification times. If a stamp differs, this node starts without an archive, and a background
@@ -19,7 +46,8 @@ same_time() {
 # never seen, and an experiment with --jdk would compare a node that has an archive with one that has none.
 # Benchmarks set GCOUNTER_AWAIT_ARCHIVE, so that even the first node that they measure has its archive.
 find_archive() {
-    classes=${jar%/*}/class-data/$name$jdk
+    find_shaping_options
+    classes=${jar%/*}/class-data/$name$shape$jdk
     archive=$classes/classes.jsa
     if ! { same_time "$jar" "$classes/jar" && same_time "$jdk/lib/modules" "$classes/modules" && [ -f "$archive" ] &&
         IFS= read -r made_from <"$classes/jar" && [ "$made_from" = "$jar" ]; }; then
@@ -28,8 +56,8 @@ find_archive() {
         [ -f "$maker" ] || maker=$home/counter-node/src/build/archive-classes
         [ -f "$jdk/lib/modules" ] || return 0
         if [ -z "${GCOUNTER_AWAIT_ARCHIVE:-}" ]; then
-            ("$maker" "$jdk" "$jar" "$classes" "$@" &)
-        elif "$maker" "$jdk" "$jar" "$classes" "$@"; then
+            (SHAPING_OPTIONS=$shaping sh "$maker" "$jdk" "$jar" "$classes" "$@" &)
+        elif SHAPING_OPTIONS=$shaping sh "$maker" "$jdk" "$jar" "$classes" "$@"; then
             archive=$classes/classes.jsa
         fi </dev/null >/dev/null 2>&1
     fi
@@ -55,13 +83,15 @@ output="-Xlog:all=off:stdout -Xlog:jfr*=error:stderr -XX:+DisplayVMOutputToStder
 run_node() {
     options=$1 program=$2 archive=
     shift 2
+    check_sources
     # In a clone, the build leaves an archive beside the jar.
     case $jar in
         "$home"/lib/* | *:*) copy_jar ;;
     esac
     read_user_options "$options"
+    check_aot_cache
     is_replaced -XX:SharedArchiveFile= || find_archive $program
     # With -cp, a node starts sooner than with -jar.
-    run_java "$memory $compiler $output" "$options" ${archive:+"-XX:SharedArchiveFile=$archive"} \
+    run_java "$memory $compiler $output $strict_cache" "$options" ${archive:+"-XX:SharedArchiveFile=$archive"} \
         -cp "$jar" $program "$@"
 }

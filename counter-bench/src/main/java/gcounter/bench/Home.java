@@ -18,8 +18,11 @@ public final class Home {
     /** Returns a launcher of the clone or the package. */
     public static Path launcher(String pathInClone) throws IOException {
         Path program = path().resolve(Launcher.pathIn(path().toFile(), pathInClone));
-        if (!Files.isExecutable(program)) {
+        if (!Files.exists(program)) {
             throw new IOException(program + " is missing: nodes can be measured in a clone or a package only");
+        }
+        if (!Files.isExecutable(program)) {
+            throw new IOException(program + " is not executable: run chmod +x on it");
         }
         return program;
     }

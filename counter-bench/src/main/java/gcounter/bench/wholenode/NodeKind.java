@@ -55,6 +55,7 @@ public enum NodeKind {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(settings.jvm().environment(program));
         builder.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
+        builder.environment().put("GCOUNTER_JARS_CHECKED", "1"); // also under plain JMH, which has no launcher
         return builder.start();
     }
 }

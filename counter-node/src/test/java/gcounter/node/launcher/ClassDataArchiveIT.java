@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.testkit.Await;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Repository;
+import gcounter.testkit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.ObjectMapper;
 
 /** Tests that the node's launcher keeps its class-data archive up to date. Uses a JDK that logs its arguments. */
@@ -131,6 +134,62 @@ class ClassDataArchiveIT {
         environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
         run();
         assertThat(usesArchive()).isTrue();
+    }
+
+    @ParameterizedTest
+    @Thorough
+    @ValueSource(strings = {"-XX:+UseCompactObjectHeaders", "-XX:+UseZGC", "-XX:-UseCompressedOops", "-Xmx40g",
+        "--add-opens=java.base/java.lang=ALL-UNNAMED"})
+    void isMadeWithTheOptionsThatShapeIt(String option) throws Exception {
+        environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
+        environment.put("COUNTER_JAVA_OPTS", option + " -Xlog:class+load:file=class-log");
+        run();
+        assertThat(usesArchive()).isTrue();
+        assertThat(archives).as("that of the default options").doesNotExist();
+    }
+
+    @Test
+    @Thorough
+    void anAotCacheHasToBeUsableAndNewerThanTheJar() throws Exception {
+        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
+        assertThat(refusal()).contains("node.aot is missing");
+
+        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCacheOutput=node.aot");
+        Process training = start();
+        training.getOutputStream().close();
+        assertThat(Await.exit(training)).isZero();
+        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
+        run();
+
+        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot -XX:+UseCompactObjectHeaders");
+        assertThat(refusal()).contains("AOT cache");
+
+        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
+        Files.setLastModifiedTime(home.resolve(FILES.get(1)), FileTime.from(Instant.now().plusSeconds(5)));
+        assertThat(refusal()).contains("node.aot is older than");
+    }
+
+    @Test
+    void aCloneRefusesAStaleJarUnlessItsStarterHasChecked() throws Exception {
+        Files.createFile(pretence);
+        Files.writeString(Files.createDirectories(home.resolve(".mvn")).resolve("checksum"),
+                "[ \"$*\" != 'check counter-node' ]");
+        environment.put("GCOUNTER_JARS_CHECKED", "");
+        assertThat(refusal()).contains("does not match its sources", "mvn -Dquick package");
+
+        environment.put("GCOUNTER_JARS_CHECKED", "1");
+        run();
+        awaitArchives(1);
+    }
+
+    /** Returns the stderr of a node that does not start. */
+    private String refusal() throws Exception {
+        Process node = start();
+        node.getOutputStream().close();
+        assertThat(node.getInputStream()).isEmpty();
+        String stderr = new String(node.getErrorStream().readAllBytes(), UTF_8);
+        assertThat(Await.exit(node)).isOne();
+        return stderr;
     }
 
     /** On a busy machine, the node that lists the classes can stand still until its end times out. */

@@ -85,7 +85,6 @@ class JvmOptionsIT {
         "-XX:CompilationMode=high-only,     -XX:TieredStopAtLevel",
         "-XX:Tier4InvocationThreshold=1000, -XX:TieredStopAtLevel",
         "-XX:NonProfiledCodeHeapSize=64m,   -XX:TieredStopAtLevel",
-        "-XX:+UseZGC,                       -XX:SharedArchiveFile",
     })
     void aNodeDropsTuningThatNoLongerFits(String option, String dropped) throws Exception {
         assertThat(options("counter", "COUNTER_JAVA_OPTS", option)).contains(option)
