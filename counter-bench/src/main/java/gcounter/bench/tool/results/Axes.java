@@ -39,7 +39,8 @@ import java.util.stream.Stream;
  * <p>All cases of a benchmark are expected to have the same values. If one benchmark has {@code a, b, c} and another
  * has only {@code b, c}, the second one lacks {@code a}, because that fork may have crashed. So its reference is
  * missing, and the gate can't tell. A benchmark with {@code b, d} lacks nothing, because no other benchmark has all of
- * its values. A value that {@code --exclude} matches does not count as missing. One thread.
+ * its values. A value that {@code --exclude} matches does not count as missing, and neither does a method that only
+ * another class has. One thread.
  */
 public final class Axes {
     static final String OLD = "old";
@@ -104,8 +105,8 @@ public final class Axes {
         List<Score> candidates = openScoresOn(axis).filter(isEligible).toList();
         Map<Coordinates, List<Score>> byBenchmark = Multimaps.asMap(Multimaps.index(candidates,
                 score -> axis.caseOf(score).only(ResultKey.CLASS_AND_METHOD)));
-        List<Set<String>> valuesOfEach =
-                byBenchmark.values().stream().map(scores -> values(axis, scores)).distinct().toList();
+        List<Set<String>> valuesOfEach = axis.coordinates().contains(ResultKey.METHOD) ? List.of()
+                : byBenchmark.values().stream().map(scores -> values(axis, scores)).distinct().toList();
         Set<Score> taken = new HashSet<>();
         byBenchmark.forEach((benchmark, scores) -> {
             List<String> expected = withMissing(values(axis, scores), valuesOfEach);

@@ -1,6 +1,7 @@
 package gcounter.bench.tool.results;
 
 import gcounter.bench.tool.catalog.ResultKey;
+import gcounter.lab.document.text.Numbers;
 import gcounter.lab.measurement.Figure;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.stats.ForkValues;
@@ -33,16 +34,39 @@ record JmhEntry(String benchmark, String mode, String measuredMode, int threads,
         return entry;
     }
 
+    /**
+     * Checks that the primary score agrees with the raw data, because reports show the one and verdicts use the other.
+     * JMH's score is a mean. In our own files it may also be a median, or stand for another figure.
+     *
+     * @throws IllegalArgumentException if it does not
+     */
+    void checkScore() {
+        ResultKey key = key();
+        boolean isOurBenchmark = !key.description().isForeign();
+        if (isOurBenchmark && key.isSampled()) {
+            return;
+        }
+        boolean mayBeMedian = isOurBenchmark || !rounds.isEmpty();
+        if (!(mayBeMedian ? primaryMetric.isWithinItsData() : primaryMetric.isMeanOfItsData())) {
+            throw new IllegalArgumentException("has the score " + Numbers.format(primaryMetric.score()) + " for "
+                    + benchmark + ", but its raw data have the mean " + Numbers.format(primaryMetric.means().mean())
+                    + ". Verdicts use the raw data, so edit both or neither");
+        }
+    }
+
     static Score read(JsonNode json) {
-        JmhEntry entry = parse(json);
-        ResultKey key = entry.key();
-        JmhMetric primary = entry.primaryMetric;
-        Map<String, Figure> figures = new JmhFigures(entry).all();
-        figures.replaceAll((name, figure) -> figure.with(entry.inRounds(figure.forks())));
-        Conditions conditions = JmhConditions.of(json, key, primary.iterations());
+        return parse(json).score(json);
+    }
+
+    /** @param json this entry, whose other fields are its conditions */
+    Score score(JsonNode json) {
+        ResultKey key = key();
+        Map<String, Figure> figures = new JmhFigures(this).all();
+        figures.replaceAll((name, figure) -> figure.with(inRounds(figure.forks())));
+        Conditions conditions = JmhConditions.of(json, key, primaryMetric.iterations());
         boolean isMeantToBeCold = key.isSingleShot();
-        boolean isWarmingUp = !isMeantToBeCold && primary.isWarmingUp();
-        return new Score(key, conditions, figures, "", isWarmingUp, primary.failedForks(entry.forks));
+        boolean isWarmingUp = !isMeantToBeCold && primaryMetric.isWarmingUp();
+        return new Score(key, conditions, figures, "", isWarmingUp, primaryMetric.failedForks(forks));
     }
 
     ResultKey key() {

@@ -64,7 +64,9 @@ final class JmhFile {
                     entry++;
                     JsonNode json = Json.MAPPER.readTree(parser);
                     OlderEntries.convert(json, run, machine);
-                    Score score = JmhEntry.read(json);
+                    JmhEntry parsed = JmhEntry.parse(json);
+                    parsed.checkScore();
+                    Score score = parsed.score(json);
                     scores.merge(new Pool(score.key(), score.conditions()), score, Score::pooledWith);
                 }
             }

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import gcounter.lab.measurement.Unit;
 import gcounter.lab.stats.ForkValues;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,8 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
     private static final int LEAST_IN_A_FORK = 3;
     private static final int LEAST_IN_ALL = 5;
     private static final double WARMING = 1.1;
+    /** The error of a number that a tool has rounded to three digits. */
+    private static final double ROUNDING = 0.005;
 
     /** The value of each iteration of a fork. */
     record Fork(List<Double> iterations) {
@@ -88,6 +91,26 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
         }
         // Some profilers report only a total, and so does JMH with -Djmh.json.rawData=false.
         return means.forks() == 0 ? new ForkValues(score) : means;
+    }
+
+    /** Returns whether the score is the mean of the forks or of all iterations, apart from rounding. */
+    boolean isMeanOfItsData() {
+        return isScoreAbout(means().mean()) || isScoreAbout(statistics().getMean());
+    }
+
+    /** Returns whether the score lies among the iterations, as any mean or median of them does. */
+    boolean isWithinItsData() {
+        Statistics all = statistics();
+        return isScoreAbout(Math.min(Math.max(score, all.getMin()), all.getMax()));
+    }
+
+    /** A number that is missing or infinite contradicts no other. */
+    private boolean isScoreAbout(double value) {
+        if (!Double.isFinite(score) || !Double.isFinite(value)) {
+            return true;
+        }
+        double lastDigit = BigDecimal.valueOf(score).ulp().doubleValue();
+        return Math.abs(score - value) <= Math.max(lastDigit / 2, ROUNDING * Math.abs(score));
     }
 
     ForkValues ofSampledForks(ToDoubleFunction<SampledFork> value) {
