@@ -31,6 +31,7 @@ public final class CommandLines {
             BiConsumer<Exception, PrintWriter> reporter) {
         commandLine.setParameterExceptionHandler((e, args) -> reject(e, launcher));
         commandLine.setExecutionExceptionHandler((e, command, parsed) -> fail(e, command, launcher, reporter));
+        commandLine.getCommandSpec().preprocessor(new ByteOrderMarks());
         commandLine.setUsageHelpAutoWidth(true);
         // Maelstrom takes --rate=5 as well as --rate 5; the help shows the latter.
         commandLine.setSeparator("=");

@@ -292,6 +292,8 @@ final class TestFlags {
         List<String> names = new ArrayList<>();
         if (nodesFile != null) {
             names.addAll(OptionRules.lines("--nodes-file", nodesFile));
+            OptionRules.require(!names.isEmpty(), "--nodes-file is '" + nodesFile + "', which is empty: put one node's "
+                    + "name on each line");
         }
         nodes.forEach(name -> names.add(name.strip()));
         return OptionRules.nodes(nodeCount, names, node);

@@ -9,9 +9,11 @@ import gcounter.maelstrom.results.ResultsJson;
 import gcounter.maelstrom.run.TestOptions;
 import gcounter.testkit.Needs;
 import gcounter.testkit.ThreadLimit;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -301,5 +303,31 @@ class TestCommandTest {
         assertThat(help).contains("commas: partition, kill, ");
         assertThat(FaultKind.values()).allMatch(fault -> help.contains(fault + " " + fault.help()));
         assertThat(Check.values()).allMatch(check -> help.contains(check + " " + check.help()));
+    }
+
+    @Test
+    void refusesAnEmptyFileOfNodes(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("hosts"), "\n");
+
+        assertThat(Main.complaint(folder, List.of("test", "--bin", "/bin/sh", "--nodes-file", file.toString())))
+                .contains(file.toString(), "empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--rate 7", "\"--rate\" 7", "# a comment\r\n--rate=7\r\n"})
+    void readsAFileOfOptionsWithAByteOrderMark(String options, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("options"), "\uFEFF" + options);
+
+        TestOptions parsed = ParsedOptions.ofTest("@" + file);
+
+        assertThat(parsed.load().rate()).isEqualTo(7);
+        assertThat(parsed.nodes().arguments()).isEmpty();
+    }
+
+    @Test
+    void namesTheEncodingOfAFileOfOptionsInUtf16(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("options"), "--bin /bin/sh", StandardCharsets.UTF_16);
+
+        assertThat(Main.complaint(folder, List.of("test", "@" + file))).contains("UTF-16");
     }
 }
