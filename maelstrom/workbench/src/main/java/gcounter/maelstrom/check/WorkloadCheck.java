@@ -34,11 +34,16 @@ public record WorkloadCheck(List<String> nodes, RuleSet rules) {
         return counter.with(byName);
     }
 
-    /** Warns if so many adds are in doubt that even large deltas may hide a wrong sum. Empty otherwise. */
+    /** Warns if the adds in doubt may hide a wrong sum. Empty otherwise. */
     public static String warning(WorkloadResult workload, boolean largeDeltas) {
         double chance = Objects.requireNonNullElse(workload.chanceToHide(), 0.0);
-        return !largeDeltas || chance <= LARGEST_CHANCE ? "" : String.format(Locale.ROOT,
-                "With %s adds in doubt even large deltas tell little: a wrong sum in their range passes with "
-                + "a probability of %.2g.", workload.addsInDoubt(), chance);
+        if (chance <= LARGEST_CHANCE) {
+            return "";
+        }
+        if (!largeDeltas) {
+            return "Lost adds could hide behind those in doubt, so test again with --deltas large.";
+        }
+        return String.format(Locale.ROOT, "Lost adds could hide behind the %s in doubt, even with large deltas: a wrong"
+                + " sum in their range passes with a probability of %.2g.", workload.addsInDoubt(), chance);
     }
 }

@@ -53,6 +53,8 @@ final class TestHelp {
                         + "messages.jsonl, report.html and \"maelstrom lamport\" show the same.")
                 + item("Operations follow a fixed schedule. If all clients are busy, an operation starts late, and "
                         + "its latency counts from its scheduled time.")
+                + item("A partition always cuts a link, unless there is only one node. Maelstrom also draws those "
+                        + "that cut none, such as minority-third among three nodes.")
                 + item("When a node exits, the test ends and is not valid. Maelstrom goes on without it and reaches "
                         + "no verdict (255).")
                 + item("A service answers a request of an unknown type with error 10. Maelstrom's do not answer.")

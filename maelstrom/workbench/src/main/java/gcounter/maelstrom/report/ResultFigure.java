@@ -14,6 +14,8 @@ import java.util.function.Function;
 public enum ResultFigure {
     ASKED_RATE("requested rate", "asked", "/s", Better.NEITHER, TestResults::rate, RateResult::asked),
     THROUGHPUT("throughput", "throughput", "/s", Better.MORE, TestResults::rate, RateResult::achieved),
+    WARM_THROUGHPUT("throughput after the warm-up", "after the warm-up", "/s", Better.MORE,
+            TestResults::rate, RateResult::afterWarmUp),
     P50("median latency of adds and reads", "all p50", "ms", Better.LESS,
             TestResults::latency, latency -> latency.all().orNaN().p50()),
     P99("99th percentile latency of adds and reads", "all p99", "ms", Better.LESS,

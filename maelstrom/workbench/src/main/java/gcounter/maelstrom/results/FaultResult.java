@@ -13,7 +13,7 @@ import gcounter.maelstrom.cluster.fault.FaultKind;
  * @param target what it affected. The file has the keys of {@link Fault.Target} in place of this key
  */
 public record FaultResult(FaultKind fault, double begin, Double end, @JsonUnwrapped Fault.Target target) {
-    /** Whether it is a partition that cut no link, as {@code minority-third} is among three nodes. */
+    /** Whether it is a partition that cut no link, as at a single node. Stored tests have others too. */
     public boolean cutsNoLink() {
         return target.drops() != null && target.drops().isEmpty();
     }

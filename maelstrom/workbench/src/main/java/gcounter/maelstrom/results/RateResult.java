@@ -10,6 +10,7 @@ import java.util.Locale;
  *
  * @param asked             operations per second
  * @param achieved          operations that began per second
+ * @param afterWarmUp       the same without the warm-up; null if that leaves no time, and up to 2.0.0
  * @param missing           the fraction of the scheduled operations that never began. Jepsen's Maelstrom has no
  *                          schedule, so there it is the shortfall of the rate, or 0 if the test kept up
  * @param limit             the {@code Bottleneck}: {@code node}, {@code workbench},
@@ -18,8 +19,8 @@ import java.util.Locale;
  * @param unread            for each node, the fraction of the time in which it left messages unread
  * @param cores             who used the processors
  */
-public record RateResult(double asked, Double achieved, Double missing, Limit limit, Double clientsAllWaiting,
-                         List<Double> unread, Cores cores) {
+public record RateResult(double asked, Double achieved, Double afterWarmUp, Double missing, Limit limit,
+                         Double clientsAllWaiting, List<Double> unread, Cores cores) {
 
     public RateResult {
         if (limit == null && missing != null) {
@@ -29,7 +30,12 @@ public record RateResult(double asked, Double achieved, Double missing, Limit li
 
     /** @param achieved null if it was not measured */
     public static RateResult of(double asked, Double achieved) {
-        return new RateResult(asked, achieved, null, null, null, null, null);
+        return new RateResult(asked, achieved, null, null, null, null, null, null);
+    }
+
+    /** Returns {@code afterWarmUp}, given the operations that began then. */
+    public static Double afterWarmUp(long began, double seconds, double warmUp) {
+        return seconds > warmUp ? began / (seconds - warmUp) : null;
     }
 
     /** The bottleneck of a test that fell more than 1 % short of its rate. */

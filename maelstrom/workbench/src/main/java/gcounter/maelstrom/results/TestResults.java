@@ -11,7 +11,6 @@ import gcounter.maelstrom.cluster.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -103,20 +102,5 @@ public record TestResults(
 
     private List<FaultResult> faultsOf(FaultKind kind) {
         return faults.stream().filter(fault -> fault.fault() == kind).toList();
-    }
-
-    /**
-     * Says how to get a partition that cuts a link, if the test had partitions and none did. A test that ended early
-     * gets no advice, because it may not have had all of its partitions.
-     */
-    public Optional<String> partitionAdvice() {
-        List<FaultResult> partitions = faultsOf(FaultKind.PARTITION);
-        boolean endedEarly = partial || nodes.crash() != null;
-        if (endedEarly || partitions.isEmpty() || !partitions.stream().allMatch(FaultResult::cutsNoLink)) {
-            return Optional.empty();
-        }
-        String anotherSeed = test.nodes().size() == 1 ? "" : "with another --seed, or ";
-        return Optional.of("No partition cut a link, so test again " + anotherSeed
-                + "with --node-count 4 or more, where each one does.");
     }
 }

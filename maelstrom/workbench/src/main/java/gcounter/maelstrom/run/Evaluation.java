@@ -73,7 +73,9 @@ final class Evaluation {
             stats = stats.withoutVerdict();
             availability = availability.withoutVerdict();
         }
-        CheckResult otherwise = interrupted ? interruption() : CheckResult.of(Verdict.VALID, workload.agreement());
+        String doubt = WorkloadCheck.warning(workload, options.load().largeDeltas());
+        String agreement = doubt.isEmpty() ? workload.agreement() : workload.agreement() + " " + doubt;
+        CheckResult otherwise = interrupted ? interruption() : CheckResult.of(Verdict.VALID, agreement);
         worst = otherwise.orWorse(nodes).orWorse(workload).orWorse(stats).orWorse(availability);
 
         ProcessorUser takenBy = recorded.resources().cpu().takenBy();
@@ -102,7 +104,8 @@ final class Evaluation {
         TestRecord.Timing timing = recorded.timing();
         TestRecord.Resources resources = recorded.resources();
         boolean hasCrashed = recorded.nodes().crash() != null;
-        Pace pace = hasCrashed ? Pace.UNKNOWN : new Pace(asked(), timing.asked(), timing.behind());
+        Pace pace = hasCrashed ? Pace.UNKNOWN
+                : new Pace(beganFrom(0), beganFrom(options.load().warmUp()), timing.asked(), timing.behind());
         Waits waits = Waits.of(recorded.history(), options.nodes().names().size());
         return new RateReport(options, pace, resources.saturation(), resources.cpu(),
                 Runtime.getRuntime().availableProcessors(), waits);
@@ -114,10 +117,11 @@ final class Evaluation {
                 resources.steadyState().coresPerNode(), recorded.history());
     }
 
-    /** The number of operations, without the final reads. */
-    private long asked() {
+    /** The number of operations from this second of the test on, without the final reads. */
+    private long beganFrom(double seconds) {
         History history = recorded.history();
-        return IntStream.range(0, history.size()).filter(row -> history.operation(row) != Operation.FINAL_READ).count();
+        return IntStream.range(0, history.size()).filter(row -> history.operation(row) != Operation.FINAL_READ)
+                .filter(row -> history.invoked(row) >= seconds * NANOS).count();
     }
 
     private CheckResult interruption() {
@@ -186,10 +190,10 @@ final class Evaluation {
     List<String> remarks() {
         String partial = results.partial() && results.valid() == Verdict.INVALID ? interruption().reason() : "";
         String shortfall = Objects.requireNonNullElse(results.nodes().flood(), rate.remark());
-        String doubt = WorkloadCheck.warning(results.workload(), options.load().largeDeltas());
         String ownDelay = DelayRemark.of(results.valid(), results.stats(), results.latency()).orElse("");
-        String uncut = results.partitionAdvice().orElse("");
-        return Stream.of(partial, uncut, shortfall, ownDelay, rate.busyMachine(), doubt)
+        boolean isUncut = results.faults().stream().anyMatch(FaultResult::cutsNoLink);
+        String uncut = isUncut ? "No partition cut a link, because there is only one node." : "";
+        return Stream.of(partial, uncut, shortfall, ownDelay, rate.busyMachine())
                 .filter(remark -> !remark.isEmpty()).toList();
     }
 }

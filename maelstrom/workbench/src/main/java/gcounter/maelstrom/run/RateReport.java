@@ -35,12 +35,13 @@ final class RateReport {
      * How far the clients got with their schedule.
      *
      * @param began   the number of operations without the final reads
+     * @param warm    how many of them began after the warm-up
      * @param seconds how long clients sent operations
      * @param behind  how many seconds the operations were behind their schedule in the end
      */
-    record Pace(long began, double seconds, double behind) {
+    record Pace(long began, long warm, double seconds, double behind) {
         /** That of a test in which a node crashed. */
-        static final Pace UNKNOWN = new Pace(0, 0, 0);
+        static final Pace UNKNOWN = new Pace(0, 0, 0, 0);
     }
 
     RateReport(TestOptions options, Pace pace, Saturation saturation, CpuUse cpu, int processors, Waits waits) {
@@ -60,7 +61,9 @@ final class RateReport {
         Bottleneck found = missing > TOLERATED ? Bottleneck.of(options, missing, saturation, cores, waits) : null;
         Limit limit = found == null ? Limit.NONE : found.limit();
         List<Double> unread = IntStream.range(0, nodes).mapToObj(saturation::backlogged).toList();
-        results = new RateResult(options.load().rate(), achieved, missing, limit, saturation.starved(), unread, cores);
+        Double afterWarmUp = RateResult.afterWarmUp(pace.warm, pace.seconds, options.load().warmUp());
+        results = new RateResult(options.load().rate(), achieved, afterWarmUp, missing, limit, saturation.starved(),
+                unread, cores);
         remark = found == null ? "" : describeShortfall(achieved, found);
     }
 

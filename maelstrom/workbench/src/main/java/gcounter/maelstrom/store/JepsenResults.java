@@ -39,6 +39,7 @@ public final class JepsenResults {
     /** When each process began its open operation. */
     private final Map<Long, Long> open = new HashMap<>();
     private long invoked;
+    private long invokedWarm;
     private long start;
     private long latest;
     private long allWaiting;
@@ -109,15 +110,20 @@ public final class JepsenResults {
         if (type.equals("invoke")) {
             open.put(process, time);
             invoked++;
+            invokedWarm += isAfterWarmUp(time) ? 1 : 0;
             return;
         }
         Long began = open.remove(process);
         if (began == null) {
             throw new IllegalArgumentException("no operation is open");
         }
-        if (type.equals("ok") && began - start >= settings.warmUp() * NANOS) {
+        if (type.equals("ok") && isAfterWarmUp(began)) {
             latencies.record(event.path("f").asString("").equals("add"), time - began);
         }
+    }
+
+    private boolean isAfterWarmUp(long time) {
+        return time - start >= settings.warmUp() * NANOS;
     }
 
     private RateResult rate() {
@@ -126,6 +132,8 @@ public final class JepsenResults {
         double reached = Math.min(1, achieved / settings.rate());
         double waiting = Math.min(1, allWaiting / NANOS / seconds);
         boolean keptUp = reached >= LEAST_RATE && waiting <= MOST_WAITING;
-        return new RateResult(settings.rate(), achieved, keptUp ? 0 : 1 - reached, null, waiting, null, null);
+        Double afterWarmUp = RateResult.afterWarmUp(invokedWarm, seconds, settings.warmUp());
+        double missing = keptUp ? 0 : 1 - reached;
+        return new RateResult(settings.rate(), achieved, afterWarmUp, missing, null, waiting, null, null);
     }
 }

@@ -100,10 +100,10 @@ class WorkloadCheckTest {
     }
 
     @Test
-    void warnsOfLargeDeltasThatHideAnErrorWithMoreThanAPercent() {
+    void warnsOfDeltasThatHideAnErrorWithMoreThanAPercent() {
         WorkloadResult doubtful = inDoubt(65, 0.5);
-        assertThat(WorkloadCheck.warning(doubtful, true)).contains("65 adds in doubt").contains("0.50");
-        assertThat(WorkloadCheck.warning(doubtful, false)).isEmpty();
+        assertThat(WorkloadCheck.warning(doubtful, true)).contains("65 in doubt").contains("0.50");
+        assertThat(WorkloadCheck.warning(doubtful, false)).contains("--deltas large");
         assertThat(WorkloadCheck.warning(inDoubt(20, 0.01), true)).isEmpty();
         assertThat(WorkloadCheck.warning(WorkloadResult.unknown("Too large."), true)).isEmpty();
     }

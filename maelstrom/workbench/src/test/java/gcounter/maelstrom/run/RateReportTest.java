@@ -50,7 +50,7 @@ class RateReportTest {
     }
 
     private static RateReport report(double behind, Saturation saturation, CpuUse cpu) {
-        return new RateReport(options(), new Pace(5000, 10, behind), saturation, cpu, CORES, QUICK);
+        return new RateReport(options(), new Pace(5000, 0, 10, behind), saturation, cpu, CORES, QUICK);
     }
 
     @Test
@@ -71,15 +71,15 @@ class RateReportTest {
     @Test
     void doesNotTakeTheNodesForOtherPrograms() {
         assertThat(report(0, saturation(0, 0), cpu(0.5, 0.2, List.of(), 1)).busyMachine()).isEmpty();
-        assertThat(new RateReport(options("--nemesis", "kill"), new Pace(10_000, 10, 0), saturation(0, 0), CROWDED,
+        assertThat(new RateReport(options("--nemesis", "kill"), new Pace(10_000, 0, 10, 0), saturation(0, 0), CROWDED,
                 CORES, QUICK).busyMachine()).isEmpty();
     }
 
     @Test
     void aRateThatWasReachedDidNotFallShortThoughTheTestEndedBehind() {
-        assertThat(new RateReport(options(), new Pace(10_000, 10, 0.11),
+        assertThat(new RateReport(options(), new Pace(10_000, 0, 10, 0.11),
                 saturation(1, 0), RESTING, CORES, QUICK).remark()).isEmpty();
-        assertThat(new RateReport(options(), new Pace(9_870, 10, 0.11),
+        assertThat(new RateReport(options(), new Pace(9_870, 0, 10, 0.11),
                 saturation(1, 0), RESTING, CORES, QUICK).remark())
                 .startsWith("The rate fell short by 1.3 %: 987 operations a second of 1,000.");
     }
@@ -88,7 +88,7 @@ class RateReportTest {
     void requestsWithoutAnAnswerAreNotBlamedOnABusyMachine() {
         CpuUse busy = cpu(1.5, 0.98, List.of(0.3, 0.3), 1.9);
         Waits lost = new Waits(List.of(3.0, 5001.0), 40, 0.99, 1);
-        RateReport report = new RateReport(options(), new Pace(500, 10, 9), saturation(1, 0), busy, CORES, lost);
+        RateReport report = new RateReport(options(), new Pace(500, 0, 10, 9), saturation(1, 0), busy, CORES, lost);
         assertThat(report.remark()).isEqualTo("The rate fell short by 95.0 %: 50 operations a second of 1,000. "
                 + "The limit was the wait for 40 requests that got no answer within 5 s.");
     }
@@ -118,7 +118,7 @@ class RateReportTest {
 
     @Test
     void aLongWaitIsAPlainNumber() {
-        RateReport report = new RateReport(options("--latency", "500"), new Pace(200, 10, 9.8),
+        RateReport report = new RateReport(options("--latency", "500"), new Pace(200, 0, 10, 9.8),
                 saturation(1, 0), RESTING, CORES, answered(900.0, 1000.0));
 
         assertThat(report.remark()).contains("took 1,000 ms on average");
@@ -156,7 +156,8 @@ class RateReportTest {
     void namesNobodyIfAnIdleMachineMightNotHelp() {
         Waits waits = new Waits(List.of(3.0, 30.0), 0, 0, 25);
 
-        RateReport report = new RateReport(options(), new Pace(5000, 10, 5), saturation(1, 0), CROWDED, CORES, waits);
+        RateReport report =
+                new RateReport(options(), new Pace(5000, 0, 10, 5), saturation(1, 0), CROWDED, CORES, waits);
 
         assertThat(report.remark()).contains("The limit was the wait for answers", "other programs 2.9");
     }
@@ -168,7 +169,7 @@ class RateReportTest {
         assertThat(report(5, saturation, CROWDED).remark())
                 .contains("The limit was the 40 % of the time in which the clients' nodes were down.");
         Waits slow = new Waits(List.of(3.0, 100.0), 0, 0, 50);
-        assertThat(new RateReport(options(), new Pace(5000, 10, 5), saturation, RESTING, CORES, slow).remark())
+        assertThat(new RateReport(options(), new Pace(5000, 0, 10, 5), saturation, RESTING, CORES, slow).remark())
                 .contains("The limit was node n1");
     }
 
@@ -183,14 +184,14 @@ class RateReportTest {
 
     @Test
     void faultsAreMentioned() {
-        RateReport report = new RateReport(options("--nemesis", "pause"), new Pace(5000, 10, 5),
+        RateReport report = new RateReport(options("--nemesis", "pause"), new Pace(5000, 0, 10, 5),
                 saturation(1, 0), RESTING, CORES, QUICK);
         assertThat(report.remark()).endsWith(". Faults may have lowered the rate too.");
     }
 
     @Test
     void aNodeThatSleepsIsTheLimitOnABusyMachineToo() {
-        RateReport report = new RateReport(options(), new Pace(500, 10, 9),
+        RateReport report = new RateReport(options(), new Pace(500, 0, 10, 9),
                 saturation(0.99, 0), CROWDED, CORES, answered(3.0, 250.0));
 
         assertThat(report.results().limit()).isEqualTo(Limit.NODE);
@@ -199,14 +200,14 @@ class RateReportTest {
 
     @Test
     void theNetworksLatencyIsNoFaultOfTheNodes() {
-        RateReport report = new RateReport(options("--latency", "50"), new Pace(500, 10, 9),
+        RateReport report = new RateReport(options("--latency", "50"), new Pace(500, 0, 10, 9),
                 saturation(0.99, 0), RESTING, CORES, answered(200.0, 250.0));
         assertThat(report.results().limit()).isEqualTo(Limit.CONCURRENCY);
     }
 
     @Test
     void moreClientsAreSuggestedIfAFewKeepTheMachineBusy() {
-        RateReport report = new RateReport(options("--concurrency", "1n"), new Pace(5000, 10, 5),
+        RateReport report = new RateReport(options("--concurrency", "1n"), new Pace(5000, 0, 10, 5),
                 saturation(1, 0), cpu(2.4, 0.5, List.of(0.8, 0.8), 0), CORES, QUICK);
         assertThat(report.remark()).contains("The limit was the machine.", "a higher --concurrency");
     }

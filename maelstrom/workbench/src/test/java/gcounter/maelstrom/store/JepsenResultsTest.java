@@ -53,10 +53,11 @@ class JepsenResultsTest {
     }
 
     @Test
-    void leavesTheWarmUpOutOfTheLatencies() throws Exception {
+    void leavesTheWarmUpOutOfTheLatenciesAndOneRate() throws Exception {
         TestResults results = read(REAL_RUN, "--rate 20 --concurrency 2n --warm-up 1");
 
         assertThat(results.rate().achieved()).isEqualTo(19);
+        assertThat(results.rate().afterWarmUp()).isEqualTo(17);
         assertThat(results.latency().add().count()).isEqualTo(4);
         assertThat(results.latency().add().max()).isCloseTo(25.38, within(0.03));
     }

@@ -45,9 +45,14 @@ public record FaultInjector(List<String> nodes, List<String> services, NetworkFa
         };
     }
 
+    /** Unlike Maelstrom, it draws again if a pattern cuts no link. A single node has none to cut. */
     private Active partition(Random random) {
-        PartitionKind kind = PartitionKind.values()[random.nextInt(PartitionKind.values().length)];
-        Map<String, Set<String>> drops = kind.draw(nodes, random);
+        PartitionKind kind;
+        Map<String, Set<String>> drops;
+        do {
+            kind = PartitionKind.values()[random.nextInt(PartitionKind.values().length)];
+            drops = kind.draw(nodes, random);
+        } while (drops.isEmpty() && nodes.size() > 1);
         networkFaults.partition(drops);
         return new Active("partition " + kind.label(), Fault.Target.ofPartition(kind.label(), drops),
                 networkFaults::heal);

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NemesisTest {
     private static final List<String> NODES = List.of("n0", "n1", "n2", "n3", "n4");
@@ -65,6 +66,18 @@ class NemesisTest {
 
     private boolean anyCut() {
         return NODES.stream().anyMatch(a -> NODES.stream().anyMatch(b -> networkFaults.drops(a, b)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void eachPartitionCutsALink(int nodes) {
+        FaultInjector faults = new FaultInjector(NODES.subList(0, nodes), List.of(), networkFaults, nodeControl, 0, 0);
+        Random random = new Random(nodes);
+        for (int draw = 0; draw < 100; draw++) {
+            FaultInjector.Active partition = faults.start(FaultKind.PARTITION, random);
+            assertThat(anyCut()).as("draw %d with the seed %d", draw, nodes).isTrue();
+            partition.heal().run();
+        }
     }
 
     @Test
