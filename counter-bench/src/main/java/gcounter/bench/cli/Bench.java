@@ -6,7 +6,9 @@ import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.runner.Experiment;
 import gcounter.bench.tool.runner.MachineLock;
 import gcounter.lab.run.Environment;
+import gcounter.lab.run.RunDirectory;
 import gcounter.node.ProgramVersion;
+import gcounter.services.flags.ByteOrderMarks;
 import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
@@ -33,7 +35,7 @@ import tools.jackson.core.exc.StreamReadException;
 
 /** The entry point of {@code counter-bench/bench}, with its small commands. Main thread. */
 @Command(name = "bench", mixinStandardHelpOptions = true, versionProvider = ProgramVersion.class,
-        synopsisSubcommandLabel = "COMMAND",
+        synopsisSubcommandLabel = "COMMAND", preprocessor = ByteOrderMarks.class,
         description = {"Measures the parts of the counter beside their baselines, with JMH, and says what the figures"
             + " show.", ""},
         footer = {"", "A run leaves results.json (JMH's format), results.environment.json, report.html, report.txt,"
@@ -135,17 +137,20 @@ public final class Bench {
 
     @Command(name = "resume", mixinStandardHelpOptions = true,
             description = "Goes on with a run that was interrupted, failed or can't tell, and keeps what it has."
-                + " Refuses if the commit, the sources or the machine have changed.")
+                + " Refuses if the programs, the variables or the machine have changed.")
     int resume(@Parameters(paramLabel = "DIR", description = "The run's directory.") Path directory,
             @Option(names = "--budget", paramLabel = "TIME", converter = TimeSpan.class,
                     description = "Add rounds for this much more time, or until all is decided: 90s, 10m. Default:"
-                        + " only complete the run") Duration extraBudget) throws Exception {
+                        + " only complete the run") Duration extraBudget,
+            @Option(names = "--same-program", description = RunDirectory.SAME_PROGRAM_HELP) boolean isSameProgram)
+            throws Exception {
         Environment environment = Environment.read(Environment.beside(Results.fileOf(directory)));
         if (environment == null || environment.arguments().isEmpty()) {
             throw new IOException(directory + " does not say what was run there: start it again with its command");
         }
-        return execute(new BenchContext(context.home(), context.out(), context.err(), directory, extraBudget),
-                environment.arguments().toArray(String[]::new));
+        BenchContext resuming =
+                new BenchContext(context.home(), context.out(), context.err(), directory, extraBudget, isSameProgram);
+        return execute(resuming, environment.arguments().toArray(String[]::new));
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "The benchmarks with their parameters.")

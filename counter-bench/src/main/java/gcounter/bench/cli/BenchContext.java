@@ -19,6 +19,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * The repository and the streams that all commands of {@code bench} use. Main thread.
@@ -28,12 +29,19 @@ import java.util.Locale;
  * @param err         for progress and errors
  * @param resumed     the directory of the run to resume; null for a new run
  * @param extraBudget the time that a resumed run gets for extra rounds; null to run only the planned rounds
+ * @param isSameProgram whether a resumed run goes on although the programs' files have changed
  */
-record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, Duration extraBudget) {
+record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, Duration extraBudget,
+        boolean isSameProgram) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
 
     BenchContext(Path home, PrintStream out, PrintStream err) {
-        this(home, out, err, null, null);
+        this(home, out, err, null, null, false);
+    }
+
+    /** Returns what the revisions of a resumed run stand for. */
+    Map<String, String> commits() throws IOException {
+        return resumed == null ? Map.of() : directory(null).commits();
     }
 
     /** @param wanted where the user wants the files; null for a directory of the store */
@@ -71,7 +79,7 @@ record BenchContext(Path home, PrintStream out, PrintStream err, Path resumed, D
 
     /** Runs an experiment, and prints the path of its report and then its answer. */
     BenchReport answer(RunDirectory directory, Experiment experiment) throws IOException, InterruptedException {
-        BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(extraBudget);
+        BenchReport report = new BenchmarkRun(experiment, home, directory, err).measure(extraBudget, isSameProgram);
         printAnswer(directory.path(), report);
         if (report.findings().counted(RatioVerdict.UNDECIDED).stream().anyMatch(Finding::needsForks)) {
             err.println("To add rounds: "

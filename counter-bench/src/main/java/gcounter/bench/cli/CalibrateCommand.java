@@ -15,7 +15,7 @@ import gcounter.bench.tool.runner.WorkingTree;
 import gcounter.bench.wholenode.NodeBenchmark;
 import gcounter.lab.comparison.Finding;
 import gcounter.lab.document.text.TextTable;
-import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.profile.Profile;
@@ -25,6 +25,7 @@ import gcounter.lab.program.Revision;
 import gcounter.lab.report.RatioLabel;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.ExperimentException;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.run.RunDirectory;
 import gcounter.lab.stats.Ratio;
@@ -215,7 +216,8 @@ final class CalibrateCommand implements Callable<Integer> {
         CommandLineOptions jmh = new CommandLineOptions(control.jmhArguments(COLD_AND_WARM));
         Experiment experiment = new Experiment(List.of(), List.of(jmh), rule(place), Alternation.OURS);
         try {
-            experiment = experiment.with(control.variants(), context.home(), context.err()::println);
+            Builds builds = new Builds(control.variants(), Map.of(), context.err()::println);
+            experiment = experiment.with(control.variants(), context.home(), builds);
         } catch (Revision.BuildException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -273,7 +275,7 @@ final class CalibrateCommand implements Callable<Integer> {
         }
         RunDirectory directory = new RunDirectory(place.resolve(Results.FILE), true);
         BenchmarkRun run = new BenchmarkRun(experiment, context.home(), directory, silence);
-        BenchReport report = run.measure(null);
+        BenchReport report = run.measure(null, false);
         Files.deleteIfExists(unfinished);
         return report;
     }

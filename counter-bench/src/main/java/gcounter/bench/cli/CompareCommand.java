@@ -48,7 +48,7 @@ final class CompareCommand implements Callable<Integer> {
         BenchReport report = new BenchReport(compared, List.of(), criteria.listsAll());
         Path page = directory.resolve(BenchReport.COMPARISON_PAGE);
         try {
-            report.writeComparison(directory, err::println);
+            report.writeComparison(directory);
             err.println("Report: " + page);
         } catch (IOException _) { // a script in a read-only directory still needs the verdict
             err.println("bench: " + page + " can't be written; choose another directory with --out");

@@ -1,10 +1,10 @@
 package gcounter.bench.cli;
 
 import gcounter.bench.Home;
-import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.measurement.Phase;
 import gcounter.lab.program.LoggedProcess;
+import gcounter.lab.run.ExperimentException;
 import gcounter.lab.stats.Ratio;
 import gcounter.services.json.Json;
 import java.io.IOException;

@@ -54,7 +54,7 @@ final class ReportCommand implements Callable<Integer> {
         }
         BenchReport report;
         try {
-            report = BenchReport.write(stored, criteria, target, context.err()::println);
+            report = BenchReport.write(stored, criteria, target);
         } catch (IOException e) {
             throw new IOException("the report can't be written to " + target + ": " + FileErrors.describe(e)
                     + "; choose another directory with --out", e);

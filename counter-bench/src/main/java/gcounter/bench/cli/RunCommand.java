@@ -6,6 +6,7 @@ import gcounter.bench.tool.runner.BuiltVariant;
 import gcounter.bench.tool.runner.Experiment;
 import gcounter.bench.tool.runner.RevisionCheck;
 import gcounter.lab.comparison.OverallVerdict;
+import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.flags.JvmFlags;
@@ -157,7 +158,8 @@ final class RunCommand implements Callable<Integer> {
             return ExitStatus.COULD_NOT_RUN;
         }
         try {
-            experiment = experiment.with(wanted, context.home(), context.err()::println);
+            Builds builds = new Builds(wanted, context.commits(), context.err()::println);
+            experiment = experiment.with(wanted, context.home(), builds);
         } catch (Revision.BuildException e) {
             context.err().println("bench: " + e.getMessage());
             return bisect && e.isBrokenRevision() ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.COULD_NOT_RUN;
@@ -167,6 +169,7 @@ final class RunCommand implements Callable<Integer> {
             context.err().println("bench: " + refusal.get());
             return bisect ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.BAD_ARGUMENTS;
         }
+        OptionRules.requireNone(experiment.uselessOptions());
         BenchReport report = context.answer(context.directory(directory), experiment);
         if (profile == null) {
             Explanation.hint(report.findings(), Launcher.BENCH, typed).ifPresent(context.err()::println);
@@ -178,10 +181,14 @@ final class RunCommand implements Callable<Integer> {
         return isGate ? outcome.status() : 0;
     }
 
-    /** A gate and a bisect also ask about commits that leave the program unchanged, so they measure those. */
+    /**
+     * A gate and a bisect also ask about commits that leave the program unchanged, so they measure those. A resumed run
+     * has passed this check, and a page may have been edited since.
+     */
     private Optional<String> refusal(RevisionCheck revisions, boolean isGate) throws IOException {
         Optional<String> mixedCode = revisions.mixedCode();
-        return mixedCode.isPresent() || bisect || isGate ? mixedCode : revisions.unseenEdits();
+        boolean isResumed = context.resumed() != null;
+        return mixedCode.isPresent() || bisect || isGate || isResumed ? mixedCode : revisions.unseenEdits();
     }
 
     /** Prints the list that one of JMH's options asks for. Returns false if none does. */

@@ -33,6 +33,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 5, time = 400, timeUnit = TimeUnit.MILLISECONDS)
 @Measurement(iterations = 10, time = 150, timeUnit = TimeUnit.MILLISECONDS)
 public class FloodBenchmark extends DrivenBenchmark {
+    private static final String C2 = "c2";
     private static final double MICRO = TimeUnit.MICROSECONDS.toNanos(1);
 
     /** Where the node runs. Spelled as on the command line. */
@@ -99,18 +100,19 @@ public class FloodBenchmark extends DrivenBenchmark {
             throw new BadParameterException("a flood needs a window of at least " + RequestBlock.REQUESTS + ", not "
                     + window + "; NodeBenchmark measures smaller ones");
         }
-        return new Driver(settings.kind(node).start(withCompiler(settings)), window, 0);
+        if (!compiler.isEmpty() && !compiler.equals(C2)) {
+            throw new BadParameterException("-p compiler takes c2, or nothing for the nodes as they ship, not \""
+                    + compiler + '"');
+        }
+        NodeJvm jvm = withCompiler(compiler, settings.jvm());
+        NodeSettings chosen = new NodeSettings(settings.params(), settings.counter(), jvm);
+        return new Driver(settings.kind(node).start(chosen), window, 0);
     }
 
-    private NodeSettings withCompiler(NodeSettings settings) {
-        NodeJvm jvm = settings.jvm();
-        return switch (compiler) {
-            case "" -> settings;
-            case "c2" -> new NodeSettings(settings.params(), settings.counter(),
-                    new NodeJvm(jvm.jdk(), "-XX:TieredStopAtLevel=4 " + jvm.options())); // the user's options win
-            default -> throw new BadParameterException("-p compiler takes c2, or nothing for the nodes as they ship,"
-                    + " not \"" + compiler + '"');
-        };
+    /** Applies a value of the parameter {@link #compiler}. */
+    public static NodeJvm withCompiler(String compiler, NodeJvm jvm) {
+        String options = "-XX:TieredStopAtLevel=4 " + jvm.options(); // the user's options win
+        return compiler.equals(C2) ? new NodeJvm(jvm.jdk(), options) : jvm;
     }
 
     @Override

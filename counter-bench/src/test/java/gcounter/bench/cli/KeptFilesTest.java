@@ -62,28 +62,22 @@ class KeptFilesTest extends AbstractReportTest {
     }
 
     @Test
-    void theReportOfAnEarlierReleaseIsReplacedByAMaskedOne() throws IOException {
+    void theReportOfAnEarlierReleaseIsNeitherReplacedNorCopied() throws IOException {
         Release.C85BE85B.copyStore(directory.resolve("store"));
         Path run = directory.resolve("store/bench/experiment");
+        Path masked = directory.resolve("masked");
+        String[] files = run.toFile().list();
+
+        assertThat(bench("report", run.toString())).isEqualTo(BAD_ARGUMENTS);
+        assertThat(output()).contains(run.resolve("report.md").toString(), "--out");
+        assertThat(bench("report", run.toString(), "--out", masked.toString())).isZero();
+
+        assertThat(run.toFile().list()).containsExactlyInAnyOrder(files);
         assertThat(run.resolve("report.md")).content().contains(Release.PASSWORD);
-        Files.writeString(run.resolve("report.md"), "My conclusion", StandardOpenOption.APPEND);
-
-        assertThat(bench("report", run.toString())).isZero();
-
         for (String name : List.of("report.md", "report.txt", "report.html", "verdicts.json")) {
-            assertThat(run.resolve(name)).content().contains("-Dhttps.proxyPassword=***")
+            assertThat(masked.resolve(name)).content().contains("-Dhttps.proxyPassword=***")
                     .doesNotContain(Release.PASSWORD);
         }
-        assertThat(run.resolve("earlier-report/report.md")).content().endsWith("My conclusion");
-        assertThat(output()).contains("'" + run.resolve("earlier-report") + "'");
-
-        assertThat(bench("report", run.toString())).isZero();
-        assertThat(output()).doesNotContain("earlier-report");
-
-        Files.delete(run.resolve(".report-checksums"));
-        assertThat(bench("report", run.toString())).isZero();
-        assertThat(run.resolve("earlier-report-2/report.md")).exists();
-        assertThat(output()).contains("'" + run.resolve("earlier-report-2") + "'");
     }
 
     @ParameterizedTest

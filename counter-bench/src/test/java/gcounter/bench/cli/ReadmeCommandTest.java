@@ -69,7 +69,7 @@ class ReadmeCommandTest {
         Path file = home.resolve("canned.json");
         new Results(scores, new Environment("bench readme", "abc1234", "2026-01-02T03:04:05Z", 60,
                 "2 processors, Linux 6, Java 17", List.of("-XX:+UseSerialGC"), "1.37", 0, 0, 0.2, 0, 0, List.of(),
-                Map.of(), "", null, null, null)).write(file);
+                Map.of(), null, null, null, null, null)).write(file);
         return file.toString();
     }
 

@@ -209,7 +209,7 @@ class RecalculationTest {
 
     @Test
     void theCommittedReportHasTheRangesAndIntervalsOfANewOne(@TempDir Path directory) throws IOException {
-        BenchReport.write(Results.read(RESULTS), Criteria.USUAL, directory, System.err::println);
+        BenchReport.write(Results.read(RESULTS), Criteria.USUAL, directory);
         String range = NUMBER + " to " + NUMBER;
 
         assertThat(matches(range, Files.readString(RESULTS.resolve("report.txt")))).isNotEmpty()

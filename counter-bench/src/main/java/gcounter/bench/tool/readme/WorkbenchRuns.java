@@ -5,9 +5,9 @@ import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.results.Results;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.tool.runner.WorkingTree;
-import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.program.LoggedProcess;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.Fingerprint;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.json.Json;
@@ -102,7 +102,7 @@ public final class WorkbenchRuns {
         if (Files.exists(file(TESTS))) {
             return Results.read(file(TESTS));
         }
-        Fingerprint node = new Fingerprint(List.of(home.resolve(NODE)));
+        Fingerprint node = Fingerprint.NONE.with("", home.resolve(NODE));
         Map<String, Score> byFlags = new LinkedHashMap<>();
         for (int round = 0; round < StoppingRule.RELIABLE_ROUNDS; round++) {
             for (String flags : FLAGS) {
@@ -128,7 +128,7 @@ public final class WorkbenchRuns {
         String launcher = home.resolve("maelstrom/counterd").toString();
         // In a clone, the first start builds the daemon. The load would not wait for that.
         start(BUILD, List.of(launcher, "--version")).waitFor();
-        Fingerprint daemon = new Fingerprint(List.of(Path.of(launcher)));
+        Fingerprint daemon = Fingerprint.NONE.with("", Path.of(launcher));
         Score score = load(launcher);
         while (score.rounds() < StoppingRule.RELIABLE_ROUNDS) {
             score = score.pooledWith(load(launcher));

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -81,8 +80,7 @@ public final class BenchReport {
     }
 
     /** Writes the report on a run. The flame graphs in the directory explain its differences. */
-    public static BenchReport write(Results results, Criteria criteria, Path directory, Consumer<String> console)
-            throws IOException {
+    public static BenchReport write(Results results, Criteria criteria, Path directory) throws IOException {
         ComparedResults compared = ComparedResults.of(results, criteria);
         Path graphs = directory.resolve(RunDirectory.FLAME_GRAPHS);
         BenchReport report = new BenchReport(compared, Profiles.explain(compared, graphs), criteria.listsAll());
@@ -91,7 +89,7 @@ public final class BenchReport {
                 report.texts(directory.resolve(PAGE), directory.resolve(MARKDOWN), directory.resolve(JSON));
         files.put(directory.resolve(TEXT), report.title() + "\n\n" + TextRenderer.render(report.blocks) + "\n");
         files.putAll(report.pictures(directory.resolve(PLOTS)));
-        new OwnFiles(directory).write(files, console);
+        new OwnFiles(directory).write(files);
         return report;
     }
 
@@ -107,9 +105,9 @@ public final class BenchReport {
     }
 
     /** Writes the report on two runs, under names that leave the report of either in place. */
-    public void writeComparison(Path directory, Consumer<String> console) throws IOException {
+    public void writeComparison(Path directory) throws IOException {
         new OwnFiles(directory).write(texts(directory.resolve(COMPARISON_PAGE), directory.resolve("comparison.md"),
-                directory.resolve("comparison.json")), console);
+                directory.resolve("comparison.json")));
     }
 
     private Map<Path, String> texts(Path page, Path markdown, Path json) throws IOException {

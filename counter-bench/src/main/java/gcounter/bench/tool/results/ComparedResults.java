@@ -14,6 +14,7 @@ import gcounter.lab.run.InheritedVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,7 +39,7 @@ public final class ComparedResults {
         this.labels = new Labels(scores);
         List<Pair> pairs = cases.stream().flatMap(one -> pairs(one).stream()).toList();
         Findings judged = criteria.gate().judge(pairs, labels::of);
-        this.findings = judged.withRemarks(variables())
+        this.findings = judged.withRemarks(mixedPrograms()).withRemarks(variables())
                 .withRemarks(exclusions(criteria, judged)).withRemarks(contradictions())
                 .withRemarks(failedForks()).withRemarks(warmUps()).withRemarks(unjudged(judged))
                 .withRemarks(unmeasured()).withRemarks(environments()).withRemarks(unequalIterations(judged));
@@ -137,6 +138,11 @@ public final class ComparedResults {
                 .filter(key -> !key.isSingleShot()).map(ResultKey::name).distinct().toList();
         return benchmarks.isEmpty() ? List.of() : List.of("Allocation includes JMH's own, and so depends on the length"
                 + " of the iterations. Give both sides the same -r and -i: " + ShortList.of(benchmarks) + ".");
+    }
+
+    private List<String> mixedPrograms() {
+        return runs.values().stream().map(Results::environment).filter(Objects::nonNull)
+                .flatMap(run -> run.mixedPrograms().stream()).toList();
     }
 
     /** Names the variables that the measured JVMs inherited, or how they differ between runs or rounds. */

@@ -1,15 +1,16 @@
 package gcounter.bench.tool.runner;
 
 import com.google.common.base.Stopwatch;
+import gcounter.bench.Home;
 import gcounter.bench.tool.report.BenchReport;
 import gcounter.bench.tool.results.Results;
-import gcounter.lab.experiment.ExperimentException;
-import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.ExperimentException;
+import gcounter.lab.run.Fingerprint;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.run.RunDirectory;
 import gcounter.services.flags.FileErrors;
@@ -39,6 +40,7 @@ public final class BenchmarkRun {
     private final Duration earlier;
     private final Stopwatch measuring = Stopwatch.createUnstarted();
     private List<Trial> alternating = List.of();
+    private Fingerprint programs = Fingerprint.NONE;
     private BenchReport report;
 
     /** @param home the repository */
@@ -56,30 +58,32 @@ public final class BenchmarkRun {
 
     /**
      * @param extraBudget the time for more rounds, beyond those that the experiment has planned; null for none
+     * @param isSameProgram whether the user has declared that changes of the programs' files don't matter
      * @throws IOException if a benchmark fails; earlier results are kept
      */
-    public BenchReport measure(Duration extraBudget) throws IOException, InterruptedException {
+    public BenchReport measure(Duration extraBudget, boolean isSameProgram) throws IOException, InterruptedException {
         List<String> skipped = new ArrayList<>();
         Platform platform = Platform.current();
         List<Trial> trials = trials(platform, line -> skipped.add("bench: " + line));
         skipped.forEach(err::println);
         alternating = experiment.alternation().select(trials, experiment.criteria(), experiment.jmh(),
                 line -> err.println("bench: " + line));
-        requireSameProgram(environment(List.of()));
+        programs = programs(trials);
+        requireNoChange(isSameProgram);
         files.check();
-        Fingerprint nodes = nodes(trials);
         ResultsFile results = new ResultsFile(file, trials, experiment.criteria(), platform.confinesNodes());
         MachineLock lock = new MachineLock();
         try (lock; JmhLog log = new JmhLog(files);
                 Interruption interruption = new Interruption(BenchmarkRun::stopForks, this::sayHowToGoOn)) {
             if (!Files.exists(file)) {
+                Files.deleteIfExists(Environment.beside(file)); // no round has measured what it records
                 writeEnvironment(List.of()); // now, so that a killed run can be resumed
             }
             try {
                 Rounds rounds = extraBudget == null ? experiment.rounds(trials)
                         : experiment.roundsUntil(earlier.plus(extraBudget));
                 RunProgress progress = rounds.progress(trials.size(), this::elapsed);
-                Forks forks = new Forks(experiment.jmh(), alternating, nodes, log, results, directory.path(),
+                Forks forks = new Forks(experiment.jmh(), alternating, programs, log, results, directory.path(),
                         interruption, progress, err);
                 run(trials, rounds, forks);
             } finally {
@@ -106,8 +110,11 @@ public final class BenchmarkRun {
         return platform.measurable(experiment.trials(), skipped);
     }
 
-    private void requireSameProgram(Environment now) throws ExperimentException {
-        List<String> changes = directory.changes(now);
+    private void requireNoChange(boolean isSameProgram) throws ExperimentException {
+        List<String> changes = new ArrayList<>(directory.changes(environment(List.of())));
+        if (!isSameProgram) {
+            directory.programChange(programs).ifPresent(changes::add);
+        }
         if (Files.exists(file) && !changes.isEmpty()) {
             throw new ExperimentException("the run in " + directory.path() + " can't go on, because its rounds measured"
                     + " something else. " + String.join(" ", changes)
@@ -115,14 +122,18 @@ public final class BenchmarkRun {
         }
     }
 
-    private static Fingerprint nodes(List<Trial> trials) throws IOException {
-        List<Path> programs = new ArrayList<>();
+    /** The jar of the benchmarks counts too. It also has the node's classes for the benchmarks inside one JVM. */
+    private static Fingerprint programs(List<Trial> trials) throws IOException {
+        Fingerprint all = Files.isRegularFile(Home.code()) ? Fingerprint.NONE.with("", Home.code()) : Fingerprint.NONE;
         for (Trial one : trials) {
+            BuiltVariant variant = one.variant();
             if (one.isWholeNode()) {
-                programs.add(one.node().program());
+                all = all.with(variant.counter() == null ? "" : variant.name(), one.node().program());
+            } else if (variant.counter() != null) {
+                all = all.with(variant.name(), variant.jar());
             }
         }
-        return new Fingerprint(programs);
+        return all;
     }
 
     private void run(List<Trial> trials, Rounds rounds, Forks forks) throws IOException, InterruptedException {
@@ -167,7 +178,7 @@ public final class BenchmarkRun {
     }
 
     private void writeEnvironment(List<String> flags) throws IOException {
-        directory.store(environment(flags));
+        directory.store(environment(flags), programs);
     }
 
     /** Writes the environment, the report, and the file that JMH's {@code -rff} names. */
@@ -178,7 +189,7 @@ public final class BenchmarkRun {
         if (results.hasGrown()) {
             writeEnvironment(results.sharedJvmOptions());
         }
-        report = BenchReport.write(Results.read(file), experiment.criteria(), directory.path(), err::println);
-        files.writeExport(err::println);
+        report = BenchReport.write(Results.read(file), experiment.criteria(), directory.path());
+        files.writeExport();
     }
 }

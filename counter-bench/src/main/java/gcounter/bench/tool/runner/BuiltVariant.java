@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 
 /**
@@ -40,11 +39,9 @@ public record BuiltVariant(String name, Path counter, NodeJvm jvm, Provenance pr
      *
      * @param hasBaselines whether the baseline nodes of each revision are needed too
      * @param home         the repository
-     * @param console      takes a line for each build
      */
-    static List<BuiltVariant> of(List<Variant> variants, boolean hasBaselines, Path home, Consumer<String> console)
+    static List<BuiltVariant> of(List<Variant> variants, boolean hasBaselines, Path home, Builds builds)
             throws IOException, InterruptedException, Revision.BuildException {
-        Builds builds = new Builds(variants, console);
         Path launcher = home.resolve(LAUNCHER);
         List<String> names = variants.stream().map(Variant::name).toList();
         List<BuiltVariant> built = new ArrayList<>();

@@ -5,12 +5,16 @@ import gcounter.bench.tool.results.Axes;
 import gcounter.bench.tool.results.Criteria;
 import gcounter.bench.tool.results.Score;
 import gcounter.bench.wholenode.DrivenBenchmark;
+import gcounter.bench.wholenode.FloodBenchmark;
 import gcounter.lab.comparison.Case;
-import gcounter.lab.experiment.ExperimentException;
+import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.program.NodeCheck;
+import gcounter.lab.program.NodeJvm;
 import gcounter.lab.program.Revision;
+import gcounter.lab.run.ExperimentException;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import gcounter.services.shell.Launcher;
@@ -18,8 +22,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
@@ -116,12 +122,28 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     }
 
     /** Builds the variants, and returns the same plan for all of them. */
-    public Experiment with(List<Variant> wanted, Path home, Consumer<String> console)
+    public Experiment with(List<Variant> wanted, Path home, Builds builds)
             throws IOException, InterruptedException, Revision.BuildException {
         boolean hasBaselines = trials().stream().filter(one -> isNamed(one, jmh()) || wanted.size() == 1)
                 .anyMatch(one -> !one.resultKey().isProduct() && one.params().containsKey(ResultKey.NODE));
-        List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, console);
+        List<BuiltVariant> built = BuiltVariant.of(wanted, hasBaselines, home, builds);
         return new Experiment(arguments, selections, built, profile, rule, criteria, alternation);
+    }
+
+    /** Returns a refusal if the JVM of a whole node rejects a variant's options, or would not read one of them. */
+    public Optional<String> uselessOptions() throws IOException, InterruptedException {
+        Set<List<Object>> tried = new HashSet<>();
+        for (Trial one : trials().stream().filter(Trial::isWholeNode).toList()) {
+            Path program = one.node().program();
+            NodeJvm jvm = FloodBenchmark.withCompiler(one.params().getOrDefault("compiler", ""), one.variant().jvm());
+            if (!one.variant().jvm().options().isEmpty() && tried.add(List.of(program, jvm))) {
+                Optional<String> refusal = NodeCheck.uselessOptions(program, jvm, Path.of("").toAbsolutePath());
+                if (refusal.isPresent()) {
+                    return refusal;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Expands the benchmarks' patterns and parameters. */

@@ -3,8 +3,6 @@ package gcounter.bench.tool.runner;
 import gcounter.bench.tool.catalog.Description;
 import gcounter.bench.tool.results.Score;
 import gcounter.lab.document.text.Numbers;
-import gcounter.lab.experiment.ExperimentException;
-import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.measurement.Figure;
@@ -12,6 +10,8 @@ import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.Profiler;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.profile.ScratchDirectory;
+import gcounter.lab.run.ExperimentException;
+import gcounter.lab.run.Fingerprint;
 import gcounter.lab.run.RunDirectory;
 import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
@@ -37,7 +37,7 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
  *
  * @param jmh         the options of the whole run
  * @param alternating the trials whose forks alternate
- * @param nodes       the whole nodes as they were at the start
+ * @param nodes       the programs as they were at the start
  * @param log         takes JMH's output
  * @param directory   the run's directory
  * @param err         takes a line for each result

@@ -1,7 +1,7 @@
 package gcounter.bench.tool.runner;
 
-import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.profile.FlightRecording;
+import gcounter.lab.run.ExperimentException;
 import gcounter.services.flags.OptionRules.InvalidOptionException;
 import gcounter.services.shell.Launcher;
 import java.io.IOException;

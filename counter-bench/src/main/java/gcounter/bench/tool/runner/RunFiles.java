@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.Options;
@@ -52,10 +51,12 @@ public record RunFiles(RunDirectory directory, Options jmh) {
         if (!directory.isResumed()) {
             checkNewRun();
         }
-        OwnFiles own = new OwnFiles(directory.path());
-        own.requireReplaceable(BenchReport.filesIn(directory.path()), !directory.isResumed());
+        ReportLedger ledger = new ReportLedger(directory.path());
+        ledger.requireReplaceable(BenchReport.filesIn(directory.path()),
+                directory.isResumed() ? "" : OwnFiles.OTHER_DIRECTORY);
         Path export = export().orElse(null);
-        if (export != null && ReportLedger.hasContent(export) && !(directory.isResumed() && own.isOwn(export))) {
+        boolean isTaken = export != null && ReportLedger.hasContent(export);
+        if (isTaken && !(directory.isResumed() && ledger.isUnedited(export))) {
             throw taken(export, "-rff");
         }
     }
@@ -102,13 +103,13 @@ public record RunFiles(RunDirectory directory, Options jmh) {
     }
 
     /** Writes the results in the format of {@code -rf}, if the user has asked for that. */
-    void writeExport(Consumer<String> console) throws IOException {
+    void writeExport() throws IOException {
         Optional<Path> export = export();
         if (export.isPresent()) {
             Path results = directory.results();
             String text = format() == ResultFormatType.JSON ? Files.readString(results)
                     : JmhTables.text(results, format());
-            new OwnFiles(directory.path()).write(Map.of(export.get(), text), console);
+            new OwnFiles(directory.path()).write(Map.of(export.get(), text));
         }
     }
 

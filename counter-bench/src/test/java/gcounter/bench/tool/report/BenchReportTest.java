@@ -32,7 +32,7 @@ class BenchReportTest {
     }
 
     private String report(Sample sample) throws Exception {
-        BenchReport.write(sample.results(file()), Criteria.USUAL, directory, System.err::println);
+        BenchReport.write(sample.results(file()), Criteria.USUAL, directory);
         return Files.readString(directory.resolve("report.txt"));
     }
 
@@ -93,8 +93,7 @@ class BenchReportTest {
 
     @Test
     void thePublishedRunExplainsAllTermsBeforeItsFirstFigure() throws Exception {
-        BenchReport.write(Results.read(Repository.path(Readmes.RESULTS)), Criteria.USUAL, directory,
-                System.err::println);
+        BenchReport.write(Results.read(Repository.path(Readmes.RESULTS)), Criteria.USUAL, directory);
 
         for (String name : List.of("report.txt", "report.html")) {
             assertThat(directory.resolve(name)).content()
@@ -192,8 +191,7 @@ class BenchReportTest {
     void saysThatNodesInOneForkWerePinned(int iterations, boolean arePinned) throws Exception {
         List<JmhJson> entries = Stream.of("counter", "mutex").map(node -> JmhJson.node(JmhJson.forks(1))
                 .param("node", node).field("measurementIterations", iterations)).toList();
-        BenchReport.write(Results.read(Files.writeString(file(), entries.toString())), Criteria.USUAL, directory,
-                System.err::println);
+        BenchReport.write(Results.read(Files.writeString(file(), entries.toString())), Criteria.USUAL, directory);
 
         for (String name : List.of("report.txt", "report.md", "report.html")) {
             String text = Files.readString(directory.resolve(name));
@@ -207,8 +205,7 @@ class BenchReportTest {
                 new JmhJson("a.Parser.lines", JmhJson.forks(1)).field("pinning", "each fork on one core"),
                 new JmhJson("a.Path.handlers1", JmhJson.forks(1)).field("pinning", "handler and flusher apart"),
                 new JmhJson("a.Path.handlers2", JmhJson.forks(1)));
-        BenchReport.write(Results.read(Files.writeString(file(), entries.toString())), Criteria.USUAL, directory,
-                System.err::println);
+        BenchReport.write(Results.read(Files.writeString(file(), entries.toString())), Criteria.USUAL, directory);
 
         for (String name : List.of("report.txt", "report.md", "report.html")) {
             assertThat(directory.resolve(name)).content().contains("In Parser.lines, each fork was pinned",

@@ -67,7 +67,7 @@ class KnownAnswersTest {
     }
 
     private String report(ObjectNode... entries) throws IOException {
-        BenchReport.write(read(entries), Criteria.USUAL, directory, System.err::println);
+        BenchReport.write(read(entries), Criteria.USUAL, directory);
         return Files.readString(directory.resolve("report.txt")).replaceAll(" +", " ");
     }
 

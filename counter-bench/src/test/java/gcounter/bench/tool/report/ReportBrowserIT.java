@@ -45,20 +45,20 @@ class ReportBrowserIT {
     static void writePagesAndStartBrowser() throws IOException {
         browser = new Browser(directory.resolve("profile"));
         Results committed = Results.read(Path.of("results"));
-        BenchReport.write(committed, Criteria.USUAL, directory.resolve("full"), System.err::println);
+        BenchReport.write(committed, Criteria.USUAL, directory.resolve("full"));
         BenchReport.write(new Sample(1, 0.05).variant("before", 100_000).variant("now", 630_000)
                 .variant("--read fresh --flusher thread --idle yield", 9_000).results(directory.resolve("a.json")),
-                Criteria.USUAL, directory.resolve("experiment"), System.err::println);
+                Criteria.USUAL, directory.resolve("experiment"));
         String json = Files.readString(Path.of("results", Results.FILE)).replace("ops/s", "ops/ms");
         Results faster = Results.read(Files.writeString(directory.resolve("faster.json"), json));
         new BenchReport(ComparedResults.of(committed, faster, Sample.FIVE_PERCENT), List.of(), false)
-                .writeComparison(directory, System.err::println);
+                .writeComparison(directory);
         Sample scale = new Sample(1, 0.05);
         for (int handlers = 1; handlers <= 30; handlers++) {
             scale.oneMethod("lock", handlers, 40).oneMethod("node", handlers, 10.0 * handlers);
         }
         BenchReport.write(scale.results(directory.resolve("b.json")), new Criteria("path", QualityGate.USUAL),
-                directory.resolve("scale"), System.err::println);
+                directory.resolve("scale"));
     }
 
     @AfterAll
@@ -97,7 +97,7 @@ class ReportBrowserIT {
         for (Score score : results.scores()) {
             stacks.draw("", run.resolve(RunDirectory.FLAME_GRAPHS).resolve(Profile.cpu.file(score.key().fileName())));
         }
-        BenchReport.write(results, Criteria.USUAL, run, System.err::println);
+        BenchReport.write(results, Criteria.USUAL, run);
 
         browser.openReport(run.resolve("report.html"), 390, "light");
 

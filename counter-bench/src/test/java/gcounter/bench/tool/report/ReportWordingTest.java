@@ -33,7 +33,7 @@ class ReportWordingTest {
     }
 
     private String report(JmhJson... entries) throws IOException {
-        BenchReport.write(results(entries), Criteria.USUAL, directory, System.err::println);
+        BenchReport.write(results(entries), Criteria.USUAL, directory);
         return Files.readString(directory.resolve("report.txt"));
     }
 
@@ -153,7 +153,7 @@ class ReportWordingTest {
     @CsvSource({"node=mutex, counter is better", "node=counter, mutex is worse"})
     void aVerdictNamesItsSideWhenBaselinesAreTheVariants(String by, String verdict) throws IOException {
         Results results = results(flood("counter", 2), flood("mutex", 1));
-        BenchReport.write(results, new Criteria(by, QualityGate.USUAL), directory, System.err::println);
+        BenchReport.write(results, new Criteria(by, QualityGate.USUAL), directory);
 
         assertThat(directory.resolve("report.txt")).content().contains(verdict).doesNotContain(", better", ", worse");
     }
@@ -182,7 +182,7 @@ class ReportWordingTest {
         Results old = results(iterations("get", 10, "100 ms").secondary(Score.ALLOCATION, "B/op", JmhJson.forks(1.5)));
         Results now = results(iterations("get", 50, "20 ms").secondary(Score.ALLOCATION, "B/op", JmhJson.forks(4.3)));
         BenchReport report = new BenchReport(ComparedResults.of(old, now, FAIL_ON_ALLOCATION), List.of(), false);
-        report.writeComparison(directory, System.err::println);
+        report.writeComparison(directory);
 
         assertThat(report.findings().outcome()).isEqualTo(OverallVerdict.SLOWER);
         assertThat(report.answer()).contains("100 ms for old, 20 ms for new", "the same -r and -i: Map.get.");

@@ -51,7 +51,7 @@ class TwoRunsTest {
         }
         ComparedResults compared = ComparedResults.of(new Results(before, null), new Results(now, null), THRESHOLD);
         BenchReport report = new BenchReport(compared, List.of(), false);
-        report.writeComparison(directory, System.err::println);
+        report.writeComparison(directory);
 
         assertThat(report.answer()).containsSubsequence("Noisy0", "2.00× (", "Left out: 7 can't tell")
                 .doesNotContain("Noisy25");
@@ -173,7 +173,7 @@ class TwoRunsTest {
                 .replace("\"jvm\":", "\"pinning\":\"handler and flusher apart\",\"jvm\":");
         Results now = Results.read(Files.writeString(directory.resolve("new.json"), pinned));
         BenchReport report = new BenchReport(ComparedResults.of(before, now, THRESHOLD), List.of(), false);
-        report.writeComparison(directory, System.err::println);
+        report.writeComparison(directory);
 
         assertThat(report.findings().outcome()).isEqualTo(OverallVerdict.NOT_SLOWER);
         assertThat(report.answer()).contains("Different pinning: unknown for old, handler and flusher apart for new.");

@@ -116,8 +116,8 @@ public final class Sample {
 
     public static Environment environment(double others) {
         return new Environment("bench full", "abc1234", "2026-01-01T00:00:00Z", 60, "2 processors, Linux 6, Java 17",
-                List.of("-Xmx256m"), "1.37", 0.1, 1.9, others, 0, 0, List.of("full"), Map.of(), "", null, null,
-                null);
+                List.of("-Xmx256m"), "1.37", 0.1, 1.9, others, 0, 0, List.of("full"), Map.of(), null, null, null,
+                null, null);
     }
 
     public static Score score(ResultKey key, String unit, double... forks) {

@@ -1,7 +1,9 @@
 package gcounter.lab.experiment;
 
+import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Provenance;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,13 +18,22 @@ import java.util.function.Consumer;
  */
 public final class Builds {
     private final boolean isNeeded;
+    private final Map<String, String> commits;
     private final Consumer<String> console;
     private final Map<List<String>, Path> programs = new HashMap<>();
 
-    /** @param console takes a line for each build */
-    public Builds(List<Variant> variants, Consumer<String> console) {
+    /**
+     * @param commits what the revisions of a resumed run stand for
+     * @param console takes a line for each build
+     * @throws OptionRules.InvalidOptionException if revisions would run with an AOT cache
+     */
+    public Builds(List<Variant> variants, Map<String, String> commits, Consumer<String> console) {
         this.isNeeded = variants.stream().anyMatch(variant -> !variant.revision().isEmpty());
+        this.commits = commits;
         this.console = console;
+        boolean hasCache = variants.stream().anyMatch(variant -> JvmOptions.sets("AOTCache", variant.options()));
+        OptionRules.require(!(isNeeded && hasCache), "-XX:AOTCache does not work with --rev, because each revision "
+                + "would run the cache's classes: leave it out, also in COUNTER_JAVA_OPTS and Java's own variables");
     }
 
     /** Returns a variant's copy of a launcher; empty if the experiment compares no revisions. */
@@ -45,7 +56,8 @@ public final class Builds {
         return new Provenance("", variant.revision(), commit, variant.jdk(), variant.options(), changedFiles);
     }
 
-    private static String revision(Variant variant) {
-        return variant.revision().isEmpty() ? Revision.WORKING_TREE : variant.revision();
+    private String revision(Variant variant) {
+        String name = variant.revision().isEmpty() ? Revision.WORKING_TREE : variant.revision();
+        return name.equals(Revision.WORKING_TREE) ? name : commits.getOrDefault(name, name);
     }
 }

@@ -27,7 +27,8 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
     /** The arguments that a baseline has ignored. */
     public static final String IGNORED = "ignored-arguments";
 
-    private static final List<String> DESCRIPTIVE = List.of("program", "commit", "java-opts", JAVA, IGNORED);
+    private static final List<String> DESCRIPTIVE =
+            List.of("program", "program-hash", "maelstrom-hash", "commit", "java-opts", JAVA, IGNORED);
 
     public Conditions(Map<String, String> all) {
         this(all, Map.of());
@@ -78,7 +79,7 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
         return masked.getOrDefault(name, all.getOrDefault(name, "unknown"));
     }
 
-    /** Leaves out those that follow from the others, such as the path and the typed options. */
+    /** Leaves out those that follow from the others, or from the {@code Fingerprint} of the program. */
     public Conditions withoutDescriptions() {
         Map<String, String> others = new LinkedHashMap<>(all);
         others.keySet().removeAll(DESCRIPTIVE);

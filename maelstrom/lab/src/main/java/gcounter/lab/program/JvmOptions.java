@@ -62,11 +62,18 @@ public final class JvmOptions {
         return defaults.stream().filter(option -> !isReplaced(JvmOption.parse(option), chosen)).toList();
     }
 
+    /** Returns whether a node's JVM gets a flag, from these options or from the variables of this process. */
+    public static boolean sets(String flag, String options) {
+        Stream<String> inherited = Stream.concat(Stream.of(LAUNCHER_VARIABLE), JAVA_VARIABLES.stream())
+                .map(name -> System.getenv().getOrDefault(name, ""));
+        return parse(Stream.concat(inherited, Stream.of(options))).stream().map(JvmOption::name).anyMatch(flag::equals);
+    }
+
     private static boolean isReplaced(JvmOption ours, List<JvmOption> chosen) {
         return chosen.stream().anyMatch(theirs -> ours.name().equals(theirs.name()) || ours.excludes(theirs));
     }
 
-    private static List<JvmOption> parse(Stream<String> lines) {
+    static List<JvmOption> parse(Stream<String> lines) {
         return lines.flatMap(JvmOptions::words).flatMap(JvmOptions::expandFile).map(JvmOption::parse).toList();
     }
 

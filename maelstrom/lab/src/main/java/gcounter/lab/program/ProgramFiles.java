@@ -23,7 +23,7 @@ import java.util.zip.ZipFile;
 /**
  * The files of a program: the executable and, for a script, the files that it names, such as
  * {@code "$home/target/node.jar"}, and those that these name in turn. They are looked up in the script's directory,
- * the three above it, and the root. Immutable.
+ * the three above it, and the root. Notes don't count. Immutable.
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
@@ -32,8 +32,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
     private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
-    /** A script may also name its logs, the script that builds it, and the JDK, which is a condition of its own. */
-    private static final Pattern NO_PART = Pattern.compile(".*\\.(?:log|pid|lock)|\\.mvn/.*|bin/java");
+    /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
+    private static final Pattern NO_PART = Pattern.compile(
+            "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java");
     /** These entries name the commit and the sources, and many edits leave the program unchanged. */
     private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
     /** A path, without the variable that it may begin with. */
@@ -48,7 +49,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     }
 
     /** Returns the text of a script or of a library of the shell, and an empty one for any other file. */
-    private static String script(Path file) {
+    static String script(Path file) {
         try {
             boolean isSmall = Files.isReadable(file) && Files.size(file) <= LARGEST_SCRIPT;
             String text = isSmall ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
@@ -85,6 +86,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** The modules whose jars the program runs, in the format of Maven's {@code -pl}; empty if there are none. */
     String modules() {
         return JAR.matcher(script).results().map(match -> match.group(1)).distinct().collect(Collectors.joining(","));
+    }
+
+    /** Returns the jars among the files that a clone builds. */
+    List<Path> builtJars() {
+        return files.stream().filter(file -> JAR.matcher(file.toString()).find()).toList();
     }
 
     /** A hash of the contents of the readable files. It does not depend on the program's directory. */

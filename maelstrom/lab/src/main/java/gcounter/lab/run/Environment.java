@@ -1,6 +1,7 @@
 package gcounter.lab.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import gcounter.lab.document.text.ShortList;
 import gcounter.lab.program.Conditions;
 import gcounter.services.json.Json;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -28,14 +30,17 @@ import tools.jackson.core.JacksonException;
  * @param jmh         JMH's version; empty for a sweep
  * @param arguments   the arguments that resume the run; empty if it can't be resumed
  * @param variants    what each variant is, by its name
- * @param sources     a hash of the uncommitted changes and of the revisions that were compared; empty if unknown
+ * @param files       the {@code Fingerprint} of its programs; empty up to 2.0.0, and if it can't be resumed
+ * @param excused     the files that changed between rounds, which {@code --same-program} has pooled
  * @param alternating the benchmarks whose forks alternate with each iteration; null for a sweep, and before 1.9.0
  * @param variables   those of the first rounds; null if they are unknown, as before 1.14.0
  * @param resumedWith the variables of later rounds, if 1.14.0 has resumed the run with others
  */
 public record Environment(String command, String commit, String date, long seconds, String machine,
         List<String> flags, String jmh, double loadBefore, double loadAfter, double othersShare, double stealShare,
-        double throttledSeconds, List<String> arguments, Map<String, Provenance> variants, String sources,
+        double throttledSeconds, List<String> arguments, Map<String, Provenance> variants,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> files,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> excused,
         @JsonInclude(JsonInclude.Include.NON_NULL) List<String> alternating,
         @JsonInclude(JsonInclude.Include.NON_NULL) InheritedVariables variables,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<InheritedVariables> resumedWith) {
@@ -54,13 +59,26 @@ public record Environment(String command, String commit, String date, long secon
         jmh = jmh == null ? "" : jmh;
         arguments = arguments == null ? List.of() : arguments;
         variants = variants == null ? Map.of() : variants;
-        sources = Objects.requireNonNullElse(sources, "");
+        files = Objects.requireNonNullElse(files, Map.of());
+        excused = Objects.requireNonNullElse(excused, List.of());
         resumedWith = Objects.requireNonNullElse(resumedWith, List.of());
     }
 
     public Environment withAlternating(List<String> benchmarks) {
         return new Environment(command, commit, date, seconds, machine, flags, jmh, loadBefore, loadAfter, othersShare,
-                stealShare, throttledSeconds, arguments, variants, sources, benchmarks, variables, resumedWith);
+                stealShare, throttledSeconds, arguments, variants, files, excused, benchmarks, variables, resumedWith);
+    }
+
+    public Environment withPrograms(Map<String, String> hashes, List<String> changed) {
+        return new Environment(command, commit, date, seconds, machine, flags, jmh, loadBefore, loadAfter, othersShare,
+                stealShare, throttledSeconds, arguments, variants, hashes, changed, alternating, variables,
+                resumedWith);
+    }
+
+    /** Returns a sentence if its rounds may have measured different programs. */
+    public Optional<String> mixedPrograms() {
+        return excused.isEmpty() ? Optional.empty() : Optional.of("The rounds may differ in " + ShortList.of(excused)
+                + ". They were pooled because of --same-program.");
     }
 
     /** Returns whether the forks of a benchmark alternated. */

@@ -35,12 +35,8 @@ public final class EnvironmentProbe {
      */
     private record Ticks(double all, double busy, double stolen, double own) {}
 
-    /**
-     * The code that a run measures, as {@link Environment} describes it.
-     *
-     * @param sources empty if the run checks its programs in another way
-     */
-    public record Subject(String commit, String sources, String jmh, Map<String, Provenance> variants) {}
+    /** The code that a run measures, as {@link Environment} describes it. */
+    public record Subject(String commit, String jmh, Map<String, Provenance> variants) {}
 
     private final Subject subject;
     private final Instant date = Instant.now();
@@ -69,7 +65,7 @@ public final class EnvironmentProbe {
                 earlier.toSeconds() + Math.round((System.nanoTime() - start) / NANOS), Machine.describe(), flags,
                 subject.jmh, round(loadBefore, HUNDREDTHS), round(load(), HUNDREDTHS), share(others / all),
                 share((after.stolen - before.stolen) / all), round(throttledSeconds() - throttledBefore, HUNDREDTHS),
-                arguments, subject.variants, subject.sources, null, variables, List.of());
+                arguments, subject.variants, Map.of(), List.of(), null, variables, List.of());
     }
 
     private static double share(double value) {

@@ -1,6 +1,7 @@
 package gcounter.lab.run;
 
 import com.google.common.hash.Hashing;
+import gcounter.services.flags.OptionRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * The checksums of the reports that were written for a directory. They tell a report from a file that the user has
@@ -20,12 +20,11 @@ import java.util.function.Consumer;
  */
 public final class ReportLedger {
     public static final String FILE = ".report-checksums";
-    private static final String COPIES = "earlier-report";
 
     private final Path directory;
     private final List<String> entries;
 
-    /** Reads the ledger of a directory. The copies of edited files go there too. */
+    /** Reads the ledger of a directory. */
     public ReportLedger(Path directory) throws IOException {
         Path ledger = directory.resolve(FILE);
         byte[] content = Files.exists(ledger) ? Files.readAllBytes(ledger) : new byte[0];
@@ -52,30 +51,27 @@ public final class ReportLedger {
         Files.write(directory.resolve(FILE), added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** Returns whether any text was entered for a file of this name. */
-    public boolean lists(Path file) {
-        return entries.stream().anyMatch(entry -> entry.endsWith("  " + file.getFileName()));
-    }
-
     /** Returns whether a file holds a text that was entered for it. */
     public boolean isUnedited(Path file) throws IOException {
         return entries.contains(entry(file, Files.readAllBytes(file)));
     }
 
-    /** Copies the files that may have been edited to a new directory, and names that on the console. */
-    public void copyEdited(Collection<Path> files, Consumer<String> console) throws IOException {
-        Path copies = directory.resolve(COPIES);
-        for (int number = 2; Files.exists(copies); number++) {
-            copies = directory.resolve(COPIES + "-" + number);
-        }
+    /**
+     * Checks that replacing these files loses nothing but reports. One that the ledger does not list may have been
+     * edited. A copy would not do, because the reports of 1.14.0 may hold passwords.
+     *
+     * @param otherwise a further remedy, such as "choose another --name"; empty for none
+     * @throws OptionRules.InvalidOptionException naming all such files
+     */
+    public void requireReplaceable(Collection<Path> files, String otherwise) throws IOException {
+        List<String> others = new ArrayList<>();
         for (Path file : files) {
             if (hasContent(file) && !isUnedited(file)) {
-                Files.copy(file, Files.createDirectories(copies).resolve(file.getFileName()));
+                others.add(file.toString());
             }
         }
-        if (Files.exists(copies)) {
-            console.accept("Copies of the reports that you may have edited are now in '" + copies + "'.");
-        }
+        OptionRules.require(others.isEmpty(), "A new report would replace what may be your work: "
+                + String.join(", ", others) + ". Move that away" + (otherwise.isEmpty() ? "" : ", or " + otherwise));
     }
 
     private static String entry(Path file, byte[] content) {

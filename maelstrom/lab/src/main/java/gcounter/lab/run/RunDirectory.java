@@ -1,17 +1,22 @@
 package gcounter.lab.run;
 
+import gcounter.lab.document.text.ShortList;
 import gcounter.lab.program.Conditions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * The directory of a run of benchmarks or of a sweep. It has the file of results, the record of the run beside it, and
- * the flame graphs. A run that was interrupted goes on in it, if {@link #changes} finds nothing. Immutable.
+ * the flame graphs. A run that was interrupted goes on in it, unless its circumstances have changed. Immutable.
  *
  * @param results   the file of results, which need not exist yet
  * @param isResumed whether the run goes on with what is in the directory
@@ -20,6 +25,11 @@ public record RunDirectory(Path results, boolean isResumed) {
     /** The name of the directory with the flame graphs. */
     public static final String FLAME_GRAPHS = "flame-graphs";
 
+    /** The help of the flag that overrides {@link #programChange}. */
+    public static final String SAME_PROGRAM_HELP = "Go on although the program's files have changed, as after an edit "
+            + "to a comment. The report then names them. Default: off";
+
+    private static final Pattern COMMIT = Pattern.compile("[0-9a-f]+");
     private static final String STORED = "the stored rounds";
     private static final String NEW = "new ones";
 
@@ -41,30 +51,51 @@ public record RunDirectory(Path results, boolean isResumed) {
         return Duration.ofSeconds(earlier().map(Environment::seconds).orElse(0L));
     }
 
-    public void store(Environment environment) throws IOException {
-        environment.write(Environment.beside(results));
+    /** Returns the commits that the revisions of {@code --rev} named at the start, because HEAD may have moved. */
+    public Map<String, String> commits() {
+        Map<String, String> commits = new HashMap<>();
+        for (Provenance variant : earlier().map(Environment::variants).orElse(Map.of()).values()) {
+            if (variant != null && COMMIT.matcher(variant.commit()).matches()) {
+                commits.put(variant.revision(), variant.commit());
+            }
+        }
+        return commits;
     }
 
-    /**
-     * Returns a sentence for each reason why the stored rounds can't be pooled with new ones. Commit and sources count
-     * only if the run records its sources. A sweep doesn't, because each of its tests has a hash of its program.
-     */
+    /** Writes the record. It notes the files that have changed since the last one, because the run has gone on. */
+    public void store(Environment now, Fingerprint programs) throws IOException {
+        Set<String> excused = new TreeSet<>();
+        earlier().ifPresent(stored -> {
+            excused.addAll(stored.excused());
+            excused.addAll(programs.changesSince(stored.files()));
+        });
+        now.withPrograms(programs.hashes(), List.copyOf(excused)).write(Environment.beside(results));
+    }
+
+    /** Returns a sentence for each change of the machine or the variables, which keeps rounds from being pooled. */
     public List<String> changes(Environment now) {
         Environment stored = earlier().orElse(now);
-        boolean hasSources = !now.sources().isEmpty();
-        List<String> changes =
-                new ArrayList<>(identity(stored, hasSources).contrast(STORED, identity(now, hasSources), NEW));
+        List<String> changes = new ArrayList<>(machine(stored).contrast(STORED, machine(now), NEW));
         if (stored.variables() != null) {
             changes.addAll(stored.variables().contrast(STORED, now.variables(), NEW));
         }
-        boolean haveOtherSources = hasSources && !stored.sources().isEmpty() && !stored.sources().equals(now.sources());
-        return changes.isEmpty() && haveOtherSources ? List.of("The working tree or a revision of --rev has changed.")
-                : changes;
+        return changes;
     }
 
-    private static Conditions identity(Environment run, boolean withCommit) {
-        // The mark for uncommitted changes also appears when only a page has changed.
-        String commit = withCommit ? run.commit().replace("+", "") : "";
-        return new Conditions(Map.of("machine", run.machine(), "commit", commit));
+    private static Conditions machine(Environment run) {
+        return new Conditions(Map.of("machine", run.machine()));
+    }
+
+    /** Returns sentences if the stored rounds may have measured other programs. */
+    public Optional<String> programChange(Fingerprint programs) {
+        Map<String, String> recorded = earlier().map(Environment::files).orElseGet(programs::hashes);
+        List<String> changed = programs.changesSince(recorded);
+        if (changed.isEmpty()) {
+            return Optional.empty();
+        }
+        if (recorded.isEmpty()) {
+            return Optional.of("They have no record of their files. If the program is the same, add --same-program.");
+        }
+        return Optional.of("Changed: " + ShortList.of(changed) + ". If that does not matter, add --same-program.");
     }
 }

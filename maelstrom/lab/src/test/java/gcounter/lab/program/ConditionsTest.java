@@ -30,7 +30,7 @@ class ConditionsTest {
     }
 
     private Conditions conditions(Map<String, String> environment) throws Exception {
-        return Conditions.of(program, new NodeJvm(null, ""), environment).withoutDescriptions();
+        return Conditions.of(program, new NodeJvm(null, ""), environment);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -45,6 +46,11 @@ public final class OptionRules {
         if (!condition) {
             throw new InvalidOptionException(otherwise + ".");
         }
+    }
+
+    /** Throws the refusal, if there is one. */
+    public static void requireNone(Optional<String> refusal) {
+        require(refusal.isEmpty(), refusal.orElse(""));
     }
 
     public static void requireRange(String flag, double value, double least, double most) {

@@ -22,7 +22,7 @@ record SweepArguments(List<String> typed, String with, String name) {
         String masked = with.contains("--password") ? String.join(" ", testFlags(with)) : with;
         List<String> words = new ArrayList<>(typed);
         words.replaceAll(word -> word.replace(with, masked));
-        flagsOf(words).removeAll(List.of("--again", "--resume"));
+        flagsOf(words).removeAll(List.of("--again", "--resume", "--same-program"));
         return words;
     }
 

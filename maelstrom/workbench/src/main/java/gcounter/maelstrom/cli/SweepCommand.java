@@ -2,7 +2,6 @@ package gcounter.maelstrom.cli;
 
 import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.experiment.Builds;
-import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Explanation;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.profile.Profile;
@@ -10,8 +9,10 @@ import gcounter.lab.profile.Profiler;
 import gcounter.lab.program.Revision;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
+import gcounter.lab.run.ExperimentException;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.run.Provenance;
+import gcounter.lab.run.RunDirectory;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestProcess;
 import gcounter.maelstrom.sweep.Grid;
@@ -116,6 +117,9 @@ final class SweepCommand implements Callable<Integer> {
                 + "environment or the machine has changed. Default: a new sweep")
     private boolean resume;
 
+    @Option(names = "--same-program", description = RunDirectory.SAME_PROGRAM_HELP)
+    private boolean isSameProgram;
+
     @Option(names = "--again",
             description = "Delete the results of the sweep that --name names, and start afresh. Default: off")
     private boolean again;
@@ -134,8 +138,8 @@ final class SweepCommand implements Callable<Integer> {
     private long timeLimit;
 
     @Option(names = "--warm-up", paramLabel = "SECONDS",
-            description = "Leave the first seconds of each test out of the latencies. Default: 4, or half of "
-                + "a test that is no longer than that")
+            description = "Leave the first seconds of each test out of the latencies, and out of the rate that is "
+                + "compared. Default: 4, or half of a test that is no longer than that")
     private String warmUp;
 
     @Option(names = "--recovery-time", paramLabel = "SECONDS", defaultValue = "2",
@@ -210,19 +214,22 @@ final class SweepCommand implements Callable<Integer> {
             OptionRules.require(again, "'" + named.directory() + "' exists: go on with --resume, replace its results "
                     + "with --again, or choose another --name");
         }
-        Builds builds = grid.builds(console::line);
+        Builds builds = grid.builds(Map.of(), console::line);
         // First, so that a mistyped revision deletes nothing. A bisect also asks about commits that change nothing.
         Optional<String> unseenEdits = grid.built(builds).unseenEdits(grid.provenance(builds));
         OptionRules.require(bisect || unseenEdits.isEmpty(), unseenEdits.orElse(""));
+        OptionRules.requireNone(grid.built(builds).refusal());
         if (named != null && again) {
-            named.clear(console::line);
+            named.clear();
         }
         return run(new StoredSweep(grid, named == null ? sweeps.create() : named), builds, console);
     }
 
     private int resume(Console console) throws IOException, InterruptedException, Revision.BuildException {
         StoredSweep stored = stored();
-        return run(stored, stored.grid.builds(console::line), console);
+        Builds builds = stored.grid.builds(stored.store.run().commits(), console::line);
+        OptionRules.requireNone(stored.grid.built(builds).refusal());
+        return run(stored, builds, console);
     }
 
     /** Finds the sweep to resume. */
@@ -254,11 +261,13 @@ final class SweepCommand implements Callable<Integer> {
             throws IOException, InterruptedException, Revision.BuildException {
         Grid grid = stored.grid;
         SweepDirectory store = stored.store;
-        SweepTests tests = new SweepTests(grid.built(builds), store, new TestProcess(Main.class.getName()),
+        TestProcess workbench = new TestProcess("-D" + TestCommand.IN_A_SWEEP + "=true", Main.class.getName());
+        SweepTests tests = new SweepTests(grid.built(builds), store, workbench,
                 test -> Main.testOptions(directory, test));
         Sweep sweep = new Sweep(tests, Launcher.WORKBENCH.portableCommand(typed().starting()), budget,
                 environment(grid.provenance(builds), store.run().elapsed()), console::line);
-        sweep.readEarlierTests();
+        sweep.readEarlierTests(isSameProgram);
+        store.requireOwnReports();
         store.store(grid, budget);
         String goOn = Launcher.WORKBENCH.command(typed().resuming(store));
         Interruption interruption = new Interruption(tests::close,
@@ -286,7 +295,7 @@ final class SweepCommand implements Callable<Integer> {
     /** @param earlier how long the sweep took before this start */
     private Supplier<Environment> environment(Map<String, Provenance> series, Duration earlier) {
         EnvironmentProbe probe =
-                new EnvironmentProbe(new EnvironmentProbe.Subject(ProgramVersion.number(), "", "", series));
+                new EnvironmentProbe(new EnvironmentProbe.Subject(ProgramVersion.number(), "", series));
         return () -> probe.environment("maelstrom sweep", List.of(), List.of(), InheritedVariables.ofNodes(), earlier);
     }
 
@@ -334,6 +343,7 @@ final class SweepCommand implements Callable<Integer> {
         OptionRules.require(name == null || NAME.matcher(name).matches(), "--name is '" + name
                 + "', but has to be of letters, digits, '_', '.' and '-', and more than dots");
         OptionRules.require(!(resume && again), "--resume keeps a sweep's results, and --again deletes them: give one");
+        OptionRules.require(resume || !isSameProgram, "--same-program needs --resume");
         OptionRules.require(!bisect || grid.compares() && (budget != null || repetitions > 1),
                 "--bisect needs two variants to compare, as with --rev, and --budget or --repeat");
         for (Point point : grid.points()) {

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.cli;
 
+import gcounter.lab.program.NodeCheck;
 import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestException;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Spec;
             + "Then it heals the faults, waits for recovery, reads the counter through every client, and checks "
             + "the results.", ""})
 final class TestCommand implements Callable<Integer> {
+    /** A system property. The sweep has checked the jars at its start, and the user may go on editing. */
+    static final String IN_A_SWEEP = "maelstrom.in-a-sweep";
+
     private static final double MOST_TESTS = 1e6;
     private static final long MIB = 1 << 20;
 
@@ -56,6 +60,9 @@ final class TestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TestException, InterruptedException {
         TestOptions options = options();
+        if (!Boolean.getBoolean(IN_A_SWEEP)) {
+            OptionRules.requireNone(NodeCheck.staleJar(options.nodes().bin()));
+        }
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
         String without = Stream.of(TestFlags.IGNORED, TestFlags.IGNORED_SWITCH)
                 .flatMap(flag -> Stream.of(spec.findOption(flag).names()))

@@ -160,7 +160,7 @@ public final class JepsenProcess {
 
     /** Returns the reason why a test could not run: the start of Maelstrom's exception, or else its last line. */
     public static String failure(Path output) throws IOException {
-        return exception(output).orElse(TestProcess.lastLine(output)) + "\nMaelstrom's output is in " + output;
+        return exception(output).orElse(TestProcess.lastLine(output));
     }
 
     private static Optional<String> exception(Path output) throws IOException {

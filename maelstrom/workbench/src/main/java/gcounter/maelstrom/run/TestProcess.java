@@ -27,13 +27,13 @@ public final class TestProcess {
     private static final Escaper IN_ARGUMENT_FILE = Escapers.builder().addEscape('\\', "\\\\").addEscape('"', "\\\"")
             .addEscape('\n', "\\n").addEscape('\r', "\\r").build();
 
-    private final String main;
+    private final List<String> main;
     private LoggedProcess process;
     private boolean closed;
 
-    /** @param main the class that runs a command line */
-    public TestProcess(String main) {
-        this.main = main;
+    /** @param main the class that runs a command line, after any further options of its JVM */
+    public TestProcess(String... main) {
+        this.main = List.of(main);
     }
 
     /**
@@ -46,7 +46,8 @@ public final class TestProcess {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@/dev/stdin"); // this JVM's options may hold passwords, and all users can read a command line
-        command.addAll(List.of("-Dmaelstrom.columns=0", "-Dmaelstrom.colour=false", "-cp", classPath(), main));
+        command.addAll(List.of("-Dmaelstrom.columns=0", "-Dmaelstrom.colour=false", "-cp", classPath()));
+        command.addAll(main);
         command.addAll(arguments);
         synchronized (this) {
             requireOpen();

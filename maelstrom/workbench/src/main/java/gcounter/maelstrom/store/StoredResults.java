@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -153,7 +154,7 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
         return new StoredResults(results, reason, options, figures);
     }
 
-    /** The first check with the test's verdict has the reason. Maelstrom's checks give none. */
+    /** The first check with the test's verdict has the reason. */
     private static String reason(JsonNode tree) {
         JsonNode verdict = tree.path(VERDICT);
         if (verdict.booleanValue(false)) {
@@ -163,9 +164,14 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
             return "It was interrupted.";
         }
         return tree.propertyStream().filter(check -> verdict.equals(check.getValue().get(VERDICT))).findFirst()
-                .map(check -> check.getValue().path(REASON)
-                        .asString("The check '" + check.getKey() + "' did not pass: see results.edn."))
+                .map(check -> check.getValue().path(REASON).asString(maelstromsReason(check)))
                 .orElse("");
+    }
+
+    /** Maelstrom's checks give no reason. One that could not run has its exception, as without gnuplot. */
+    private static String maelstromsReason(Map.Entry<String, JsonNode> check) {
+        Optional<String> exception = check.getValue().findPath("error").asString("").lines().findFirst();
+        return "The check '" + check.getKey() + "' did not pass: " + exception.orElse("see results.edn") + ".";
     }
 
     private static void collect(String name, JsonNode node, Map<String, Double> figures) {

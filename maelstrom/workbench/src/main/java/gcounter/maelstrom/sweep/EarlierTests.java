@@ -1,7 +1,7 @@
 package gcounter.maelstrom.sweep;
 
-import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.program.Conditions;
+import gcounter.lab.run.ExperimentException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds the finished tests of a sweep that is resumed. It refuses a test whose program, JDK or environment has changed,
+ * Finds the finished tests of a sweep that is resumed. It refuses a test whose JDK or environment has changed,
  * because that can't be pooled with new ones. Main thread.
  */
 final class EarlierTests {

@@ -5,8 +5,10 @@ import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.RevisionPair;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Conditions;
+import gcounter.lab.program.NodeCheck;
 import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.program.Revision;
+import gcounter.lab.run.Fingerprint;
 import gcounter.lab.run.Provenance;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -100,9 +102,30 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                 .takeWhile(Objects::nonNull).toList();
     }
 
-    /** Returns the programs that have to stay the same while the sweep runs. */
-    List<Path> programs() {
-        return Stream.concat(series.stream().map(Series::bin), Stream.ofNullable(maelstrom)).toList();
+    /** Returns the programs that have to stay the same, as they are now. */
+    Fingerprint programs() {
+        Fingerprint programs = isUnderJepsen() ? Fingerprint.NONE.with("Maelstrom", maelstrom) : Fingerprint.NONE;
+        boolean areSeveral = series.stream().map(one -> one.name() + one.variant().revision()).distinct().count() > 1;
+        for (Series one : series) {
+            String side = (one.name() + " " + one.variant().name()).strip();
+            programs = programs.with(areSeveral ? side : "", one.bin());
+        }
+        return programs;
+    }
+
+    /** Returns a refusal if a series would not run what it names. The grid must be built. */
+    public Optional<String> refusal() throws InterruptedException {
+        Path nodesDirectory = Path.of(System.getProperty("java.io.tmpdir"));
+        for (Series one : series) {
+            Optional<String> reason = NodeCheck.staleJar(one.bin());
+            if (reason.isEmpty() && compares()) {
+                reason = NodeCheck.uselessOptions(one.bin(), one.variant().jvm(), nodesDirectory);
+            }
+            if (reason.isPresent()) {
+                return reason;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the conditions under which a test of a series would run now. */
@@ -111,9 +134,13 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                 .with("maelstrom-hash", isUnderJepsen() ? ProgramFiles.of(maelstrom).hash() : "");
     }
 
-    /** Returns the means to build the revisions among the series. */
-    public Builds builds(Consumer<String> console) {
-        return new Builds(series.stream().map(Series::variant).toList(), console);
+    /**
+     * Returns the means to build the revisions among the series.
+     *
+     * @param commits what the revisions of a resumed sweep stand for
+     */
+    public Builds builds(Map<String, String> commits, Consumer<String> console) {
+        return new Builds(series.stream().map(Series::variant).toList(), commits, console);
     }
 
     /** Builds the revisions, and returns the grid with their programs. */

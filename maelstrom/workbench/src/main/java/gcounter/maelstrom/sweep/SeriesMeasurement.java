@@ -40,19 +40,24 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
         return figures;
     }
 
-    /** {@link SeriesComparison} picks a cost in its place if both sides have kept up with the rate. */
+    /** {@link SeriesComparison} picks the figures of each pair. */
     @Override
     public List<String> counted() {
-        return List.of(SweepFigure.THROUGHPUT.name());
+        return List.of();
     }
 
-    /** Leaves out the cores, because they are not comparable between two rates. */
     @Override
     public List<String> shown() {
-        return withVerdict().stream().filter(figure -> !figure.equals(SweepFigure.CORES.name())).toList();
+        return List.of();
     }
 
-    /** Returns the figures that get a verdict if both sides have kept up with the rate. */
+    /** Returns whether each test has a rate after the warm-up. Those of 2.0.0 and earlier have none. */
+    boolean hasWarmRate() {
+        return step.tests().stream().allMatch(test -> Double.isNaN(test.get(SweepFigure.THROUGHPUT))
+                || !Double.isNaN(test.get(SweepFigure.WARM_THROUGHPUT)));
+    }
+
+    /** Returns the figures that can get a verdict. */
     List<String> withVerdict() {
         return figures().keySet().stream().filter(figure -> SweepFigure.valueOf(figure).getsVerdict()).toList();
     }

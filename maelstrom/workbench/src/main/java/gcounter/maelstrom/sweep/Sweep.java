@@ -3,9 +3,7 @@ package gcounter.maelstrom.sweep;
 import com.google.common.base.Stopwatch;
 import com.google.common.collect.Streams;
 import gcounter.lab.document.text.Numbers;
-import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Explanation;
-import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Group;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.RunProgress;
@@ -14,6 +12,8 @@ import gcounter.lab.program.Conditions;
 import gcounter.lab.program.CpuQuota;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
+import gcounter.lab.run.ExperimentException;
+import gcounter.lab.run.Fingerprint;
 import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
@@ -74,7 +74,7 @@ public final class Sweep {
         this.tests = tests;
         this.console = console;
         this.earlier = new EarlierTests(grid, tests.store());
-        this.programs = new Fingerprint(grid.programs());
+        this.programs = grid.programs();
         this.rounds = budget == null ? Rounds.exactly(grid.repetitions())
                 : Rounds.atLeast(grid.repetitions(), StoppingRule.within(budget));
         this.progress = rounds.progress(grid.series().size() * grid.rates().size(), measuring::elapsed);
@@ -83,10 +83,14 @@ public final class Sweep {
     /**
      * Takes over the finished tests in the directory. Call it before {@link #run}. It changes no file.
      *
+     * @param isSameProgram whether the user has declared that changes of the programs' files don't matter
      * @throws ExperimentException if they have measured something else
      */
-    public void readEarlierTests() throws ExperimentException, InterruptedException {
+    public void readEarlierTests(boolean isSameProgram) throws ExperimentException, InterruptedException {
         earlier.requireNone(tests.store().run().changes(environment.get()));
+        if (!isSameProgram) {
+            earlier.requireNone(tests.store().run().programChange(programs).stream().toList());
+        }
         Map<Point, TestFigures> found = earlier.findAll();
         if (!grid.isSearch()) { // a search takes them one by one, as it reaches them
             finished.putAll(found);
@@ -135,6 +139,7 @@ public final class Sweep {
 
     /** Profiles every series at every rate, to explain the differences. A resumed sweep keeps its graphs. */
     public void explain(Profile profile) throws IOException, InterruptedException {
+        tests.store().createFlameGraphs();
         for (double rate : grid.rates()) {
             for (Series series : grid.series()) {
                 Point point = grid.point(series, rate, 0);
@@ -175,9 +180,10 @@ public final class Sweep {
                 .map(one -> grid.label(one.getKey()) + " gets no verdict, because " + one.getValue() + ".");
         // Earlier tests had the same variables, or the sweep would have refused them.
         Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
-        List<String> warnings = Streams.concat(variables, ignored, duplicates).toList();
+        Stream<String> mixed = tests.store().run().earlier().flatMap(Environment::mixedPrograms).stream();
+        List<String> warnings = Streams.concat(mixed, variables, ignored, duplicates).toList();
         SweepReport report = new SweepReport(grid, finished, explanations, warnings, !isComplete);
-        report.write(tests.store().directory(), command, console);
+        report.write(tests.store().directory(), command);
         return report;
     }
 
@@ -264,7 +270,7 @@ public final class Sweep {
 
     private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {
         TestFigures figures = tests.measure(point, programs);
-        tests.store().run().store(environment.get());
+        tests.store().run().store(environment.get(), programs);
         return figures;
     }
 
@@ -281,7 +287,7 @@ public final class Sweep {
         }
     }
 
-    private String describe(Point point) {
+    private String describe(Point point) throws IOException {
         TestFigures test = finished.get(point);
         List<String> parts = new ArrayList<>();
         if (!Double.isNaN(test.get(SweepFigure.THROUGHPUT))) {
@@ -298,6 +304,7 @@ public final class Sweep {
         if (test.valid() != Verdict.VALID) {
             parts.add(test.valid().remark());
         }
-        return point.title() + ": " + String.join(", ", parts) + test.crash().map(reason -> ". " + reason).orElse("");
+        String line = point.title() + ": " + String.join(", ", parts);
+        return test.valid() == Verdict.VALID ? line : line + ". " + tests.explain(point);
     }
 }

@@ -25,7 +25,8 @@ import tools.jackson.dataformat.csv.CsvWriteFeature;
  */
 record SweepCsv(Map<Point, TestFigures> tests, List<SweepFigure> measured) {
     /** Every line ends with these, even if no test measured them. */
-    private static final List<SweepFigure> LAST = List.of(SweepFigure.ADD_P50, SweepFigure.ADD_P99);
+    private static final List<SweepFigure> LAST =
+            List.of(SweepFigure.WARM_THROUGHPUT, SweepFigure.ADD_P50, SweepFigure.ADD_P99);
     private static final ObjectWriter CSV = new CsvMapper().writer()
             .with(CsvWriteFeature.STRICT_CHECK_FOR_QUOTING)
             .with(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN);

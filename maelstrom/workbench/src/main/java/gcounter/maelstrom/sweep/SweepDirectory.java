@@ -2,25 +2,25 @@ package gcounter.maelstrom.sweep;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Secrets;
 import gcounter.lab.run.AtomicFile;
+import gcounter.lab.run.Environment;
+import gcounter.lab.run.ExperimentException;
 import gcounter.lab.run.ReportLedger;
 import gcounter.lab.run.RunDirectory;
-import gcounter.maelstrom.results.TestResults;
+import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
 import gcounter.services.flags.OptionRules;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -34,14 +34,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param directory need not exist yet
  */
 public record SweepDirectory(Path directory) {
-    /** The directories of tests, as {@link Point#id} names them. */
-    private static final Pattern TEST = Pattern.compile("\\d{3,}-.+-\\d+");
+    /** Names the directories that the sweep has made, one on each line. A sweep of 2.0.0 or earlier has none. */
+    private static final String OWN_DIRECTORIES = ".own-directories";
     /** The files that a sweep derives from its tests. */
-    private static final Set<String> REPORTS = Set.of("sweep.json", "sweep.csv", "table.txt", "report.md",
-            "report.html");
-    /** The other files of a sweep, apart from its grid. */
-    private static final Set<String> RESULTS = Set.of(RunDirectory.FLAME_GRAPHS, "sweep.environment.json",
-            ReportLedger.FILE);
+    private static final List<String> REPORTS =
+            List.of("sweep.json", "sweep.csv", "table.txt", "report.md", "report.html");
     /** The largest files of a test: ours, and then those of Jepsen's Maelstrom. */
     private static final List<String> HISTORIES = List.of("history.jsonl", "history.edn", "history.txt", "net-journal");
 
@@ -50,10 +47,18 @@ public record SweepDirectory(Path directory) {
         return new RunDirectory(directory.resolve("sweep.json"), true);
     }
 
-    /** @param console takes a line if edited reports were copied */
-    void replaceReports(Map<Path, String> texts, Consumer<String> console) throws IOException {
+    /** @throws OptionRules.InvalidOptionException if a report may have been edited */
+    public void requireOwnReports() throws IOException {
+        new ReportLedger(directory).requireReplaceable(reports(), "choose another --name");
+    }
+
+    private List<Path> reports() {
+        return REPORTS.stream().map(directory::resolve).toList();
+    }
+
+    void replaceReports(Map<Path, String> texts) throws IOException {
         ReportLedger ledger = new ReportLedger(directory);
-        ledger.copyEdited(texts.keySet(), console);
+        ledger.requireReplaceable(texts.keySet(), "");
         ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             AtomicFile.write(text.getKey(), text.getValue());
@@ -67,6 +72,9 @@ public record SweepDirectory(Path directory) {
      */
     public void store(Grid grid, Duration budget) throws IOException {
         Files.createDirectories(directory);
+        if (!Files.exists(gridFile())) {
+            Files.writeString(directory.resolve(OWN_DIRECTORIES), "");
+        }
         AtomicFile.write(gridFile(), text(grid, budget));
     }
 
@@ -107,12 +115,29 @@ public record SweepDirectory(Path directory) {
     /** Returns the directory in which a test runs, without the results of an earlier attempt. */
     Path begin(Point point) throws IOException {
         Files.deleteIfExists(latest(point));
-        return Files.createDirectories(directory.resolve(point.id()));
+        return create(test(point));
+    }
+
+    Path test(Point point) {
+        return directory.resolve(point.id());
+    }
+
+    void createFlameGraphs() throws IOException {
+        create(run().flameGraphs());
+    }
+
+    /** Lists a directory before it makes it. One that is there already is listed, or is the user's. */
+    private Path create(Path own) throws IOException {
+        Path list = directory.resolve(OWN_DIRECTORIES);
+        if (Files.exists(list) && !Files.exists(own)) {
+            Files.writeString(list, own.getFileName() + "\n", StandardOpenOption.APPEND);
+        }
+        return Files.createDirectories(own);
     }
 
     /** Returns the link that a test leaves to its results. */
     Path latest(Point point) {
-        return directory.resolve(point.id()).resolve("store").resolve("latest");
+        return test(point).resolve("store").resolve("latest");
     }
 
     /** Returns the file for the flame graph of a test's series at its rate. */
@@ -124,66 +149,78 @@ public record SweepDirectory(Path directory) {
         return Files.exists(StoredResults.file(latest(point)));
     }
 
-    /** Marks a test as finished, and deletes its history. */
+    /** Marks a test as finished. It deletes the history of a valid one. */
     TestFigures end(Point point) throws IOException {
         Path test = latest(point).toRealPath();
-        for (Path history : HISTORIES.stream().map(test::resolve).filter(Files::exists).toList()) {
-            MoreFiles.deleteRecursively(history, RecursiveDeleteOption.ALLOW_INSECURE);
-        }
         AtomicFile.write(finished(point), Files.readString(test.resolve("results.json")));
-        return figures(point);
+        TestFigures figures = figures(point);
+        if (figures.valid() == Verdict.VALID) {
+            delete(HISTORIES.stream().map(test::resolve).toList());
+        }
+        return figures;
     }
 
     private Path finished(Point point) {
-        return directory.resolve(point.id()).resolve("results.json");
+        return test(point).resolve("results.json");
     }
 
     /**
-     * Deletes all that a sweep has measured. The grid goes first, so that nobody resumes a part of it.
+     * Deletes what the sweep's records list. The grid goes first, so that nobody resumes a part of it.
      *
-     * @param console takes a line if edited reports were copied
-     * @throws OptionRules.InvalidOptionException if there is no grid, so that the files may be the user's
+     * @throws OptionRules.InvalidOptionException if it has no such list, or if a report may have been edited
      */
-    public void clear(Consumer<String> console) throws IOException {
-        if (!Files.isDirectory(directory)) {
+    public void clear() throws IOException {
+        Path list = directory.resolve(OWN_DIRECTORIES);
+        if (!Files.exists(list)) {
+            OptionRules.require(!hasTests(), "'" + directory + "' has no list of the sweep's own files, so they may be "
+                    + "yours: remove it yourself, or choose another --name");
             return;
         }
-        boolean isSweep = Files.exists(gridFile());
-        if (isSweep) {
-            List<Path> reports = REPORTS.stream().map(directory::resolve).toList();
-            new ReportLedger(directory).copyEdited(reports, console);
-            Files.delete(gridFile());
-        }
+        requireOwnReports();
+        Files.deleteIfExists(gridFile());
+        List<String> own = Files.readAllLines(list);
         try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(SweepDirectory::isResult).toList()) {
-                OptionRules.require(isSweep, "'" + directory + "' has no grid.json, so '" + file.getFileName()
-                        + "' may be yours: remove it, or choose another --name");
-                MoreFiles.deleteRecursively(file, RecursiveDeleteOption.ALLOW_INSECURE);
-            }
+            delete(files.filter(file -> own.contains(file.getFileName().toString())).toList());
         }
+        delete(reports());
+        delete(List.of(Environment.beside(run().results()), directory.resolve(ReportLedger.FILE)));
+        Files.writeString(list, "");
+    }
+
+    /** Returns whether a new sweep could take something here for its own. */
+    private boolean hasTests() {
+        File[] tests = directory.toFile().listFiles(file -> new File(file, "results.json").exists());
+        return Files.exists(gridFile()) || tests != null && tests.length > 0;
     }
 
     /** Removes a sweep that was refused before its first test, so that its name is free again. */
     void abandon() throws IOException {
         Files.deleteIfExists(gridFile());
-        boolean _ = directory.toFile().delete(); // stays if the user has files in it
+        if (List.of(directory.toFile().list()).equals(List.of(OWN_DIRECTORIES))) { // otherwise the user has files in it
+            delete(List.of(directory));
+        }
     }
 
-    private static boolean isResult(Path file) {
-        String name = file.getFileName().toString();
-        return REPORTS.contains(name) || RESULTS.contains(name)
-                || Files.isDirectory(file) && TEST.matcher(name).matches();
+    private static void delete(List<Path> files) throws IOException {
+        for (Path file : files.stream().filter(Files::exists).toList()) {
+            MoreFiles.deleteRecursively(file, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
     }
 
     /** Returns the figures of a test, or null if it has not finished. */
     TestFigures figures(Point point) throws ExperimentException {
-        return Files.exists(finished(point)) ? new TestFigures(results(point)) : null;
+        return Files.exists(finished(point)) ? new TestFigures(results(point).results()) : null;
     }
 
-    private TestResults results(Point point) throws ExperimentException {
+    /** Returns why a finished test is not valid, or has no verdict. */
+    String reason(Point point) throws ExperimentException {
+        return results(point).reason();
+    }
+
+    private StoredResults results(Point point) throws ExperimentException {
         Path file = finished(point);
         try {
-            return StoredResults.read(file, "'" + file + "'").results();
+            return StoredResults.read(file, "'" + file + "'");
         } catch (NotATestException e) {
             throw new ExperimentException(e.getMessage() + ": remove it to go on.");
         }

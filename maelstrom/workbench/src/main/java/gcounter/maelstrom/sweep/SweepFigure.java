@@ -18,6 +18,7 @@ enum SweepFigure {
     READ_P99(ResultFigure.READ_P99, "read-p99", "read p99 ms", Table.MAIN, false),
     MESSAGE_RATE(ResultFigure.MESSAGE_RATE, "messages-per-second", "messages/s", Table.MAIN, false),
     CORES(ResultFigure.CORES, "cores-per-node", "cores/node", Table.MAIN, true),
+    WARM_THROUGHPUT(ResultFigure.WARM_THROUGHPUT, "achieved-after-warm-up", "after warm-up/s", Table.DETAILS, true),
     P50(ResultFigure.P50, "p50", "all p50 ms", Table.DETAILS, false),
     P99(ResultFigure.P99, "p99", "all p99 ms", Table.DETAILS, false),
     CPU(ResultFigure.NODE_CPU, "node-cpu-us-per-op", "node CPU µs/op", Table.DETAILS, true),

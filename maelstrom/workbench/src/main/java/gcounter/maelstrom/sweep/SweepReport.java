@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,16 +68,15 @@ public final class SweepReport {
      * Writes the report in every format.
      *
      * @param command the sweep's command line
-     * @param console takes a line if edited reports were copied
      */
-    void write(Path directory, String command, Consumer<String> console) throws IOException {
+    void write(Path directory, String command) throws IOException {
         SweepPage page = new SweepPage(this, grid, curves, new TestLinks(directory, tests.keySet()));
         new SweepDirectory(directory).replaceReports(Map.of(
                 directory.resolve("table.txt"), figures(directory) + answer(),
                 directory.resolve("sweep.csv"), csv(),
                 directory.resolve("sweep.json"), json(command),
                 directory.resolve("report.md"), MarkdownRenderer.render(brief(directory, command)),
-                directory.resolve("report.html"), page.html(command)), console);
+                directory.resolve("report.html"), page.html(command)));
     }
 
     private String json(String command) {

@@ -1,12 +1,12 @@
 package gcounter.maelstrom.sweep;
 
-import gcounter.lab.experiment.ExperimentException;
-import gcounter.lab.experiment.Fingerprint;
 import gcounter.lab.experiment.Stacks;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.profile.ScratchDirectory;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.run.AtomicFile;
+import gcounter.lab.run.ExperimentException;
+import gcounter.lab.run.Fingerprint;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.run.JepsenProcess;
 import gcounter.maelstrom.run.TestOptions;
@@ -29,7 +29,8 @@ public final class SweepTests {
     /** Higher exit statuses mean that a test could not run. */
     private static final int LAST_VERDICT = 2;
     private static final String OUTPUT = "output.txt";
-    private static final String AFTER_A_CHANGE = "Start a new sweep, or undo the change and add --resume.";
+    private static final String AFTER_A_CHANGE = "Start a new sweep, or undo the change and add --resume. If the "
+            + "change does not matter, add --resume --same-program.";
 
     private final Grid grid;
     private final SweepDirectory store;
@@ -65,7 +66,7 @@ public final class SweepTests {
         int status = grid.isUnderJepsen() ? runUnderJepsen(point, directory) : run(point, directory);
         programs.requireUnchanged(AFTER_A_CHANGE);
         if (status > LAST_VERDICT || !store.hasResults(point)) {
-            throw failure(point, status, directory);
+            throw failure(point, status, directory, "\nThe test's files are in " + directory);
         }
         return store.end(point);
     }
@@ -91,7 +92,7 @@ public final class SweepTests {
             int status = run(point, scratch.path(), "--profile=" + profile);
             programs.requireUnchanged(AFTER_A_CHANGE);
             if (status > LAST_VERDICT) {
-                throw failure(point, status, scratch.path());
+                throw failure(point, status, scratch.path(), "");
             }
             File[] nodes = scratch.path().resolve("store/latest/profile").toFile()
                     .listFiles((directory, name) -> name.endsWith(".html"));
@@ -144,12 +145,22 @@ public final class SweepTests {
                 .with(Conditions.IGNORED, trial.condition(Conditions.IGNORED));
     }
 
-    private ExperimentException failure(Point point, int status, Path directory)
+    /** @param place follows the reason */
+    private ExperimentException failure(Point point, int status, Path directory, String place)
             throws IOException, InterruptedException {
         workbench.awaitClose();
         Path output = directory.resolve(OUTPUT);
+        String reason = grid.isUnderJepsen() ? JepsenProcess.failure(output) : TestProcess.lastLine(output);
         return new ExperimentException("The test of " + point.title() + " ended with exit status " + status + ": "
-                + (grid.isUnderJepsen() ? JepsenProcess.failure(output) : TestProcess.lastLine(output)));
+                + reason + LastWords.of(reason, directory) + place);
+    }
+
+    /** Returns one line on why a finished test is not valid or has no verdict, with its directory. */
+    String explain(Point point) throws IOException {
+        String reason = store.reason(point);
+        Path directory = store.test(point);
+        boolean hasCrashed = store.figures(point).hasCrashed();
+        return reason + (hasCrashed ? LastWords.of(reason, directory) : "") + " See " + directory;
     }
 
     /** Ends the running test, and prevents further tests. For any thread. */

@@ -6,7 +6,6 @@ import gcounter.lab.report.Block;
 import gcounter.maelstrom.check.StatsResult;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.results.LatencyResult;
-import gcounter.maelstrom.results.NodesResult;
 import gcounter.maelstrom.results.RateResult;
 import gcounter.maelstrom.results.TestResults;
 import java.util.Optional;
@@ -33,9 +32,8 @@ record TestFigures(TestResults results) {
         return wasTooSlow ? Double.POSITIVE_INFINITY : value;
     }
 
-    /** Returns a sentence if a node has crashed. */
-    Optional<String> crash() {
-        return Optional.ofNullable(results.nodes()).map(NodesResult::reason);
+    boolean hasCrashed() {
+        return results.nodes() != null && results.nodes().valid() == Verdict.INVALID;
     }
 
     long operations() {

@@ -29,6 +29,12 @@ final class FakeFigures {
                 "net", Map.of("servers", Map.of("msgs-per-op", 0.5))));
     }
 
+    /** A valid test that fell behind. */
+    static TestFigures behind(double achieved, double afterWarmUp) {
+        return read(Map.of("valid?", Verdict.VALID, "latency", Map.of("add", percentiles(1)),
+                "rate", Map.of("achieved", achieved, "after-warm-up", afterWarmUp, "missing", 0.5)));
+    }
+
     /** A valid test of 1,000 operations, of which some have failed. */
     static TestFigures failing(int failed, double latency) {
         return read(Map.of("valid?", Verdict.VALID, "rate", Map.of("achieved", 1000, "missing", 0),

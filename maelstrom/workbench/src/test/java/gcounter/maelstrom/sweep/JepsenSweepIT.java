@@ -131,7 +131,34 @@ class JepsenSweepIT {
 
         assertThat(sweep()).isEqualTo(1);
 
-        assertThat(out.toString()).contains("3 failed or timed out, not valid\n", "not valid, 3 failed or timed out\n");
+        assertThat(out.toString()).contains("3 failed or timed out, not valid. The check ",
+                "See " + sweep.resolve("001-ours-20-1") + "\n", "not valid, 3 failed or timed out\n");
+        assertThat(sweep.resolve("001-ours-20-1/store/latest/history.edn")).exists();
+    }
+
+    @Test
+    void saysWhyATestHasNoVerdict() throws IOException {
+        afterTheReplay("""
+                sed '1s/true/:unknown, :error "gnuplot is missing\\\\n at"/; 3s/true/:unknown/; $s/true/:unknown/' \
+                    store/latest/results.edn >edited && mv edited store/latest/results.edn; exit 2""");
+
+        assertThat(sweep()).as(out.toString()).isEqualTo(2);
+
+        assertThat(out.toString()).contains("no verdict. The check 'perf' did not pass: gnuplot is missing. See ");
+    }
+
+    @Test
+    void goesOnWithAnEditedProgramOnlyIfTheUserSaysSo() throws IOException {
+        assertThat(sweep()).isZero();
+        Programs.write(node, NODE + "# a comment\n");
+
+        assertThat(sweep("--resume", "--repeat", "2")).isEqualTo(255);
+        assertThat(out.toString()).contains("Changed: my node.");
+        assertThat(sweep("--resume", "--repeat", "2", "--same-program")).as(out.toString()).isZero();
+        assertThat(sweep("--resume", "--repeat", "3")).as(out.toString()).isZero();
+
+        assertThat(List.of("report.md", "report.html", "table.txt")).allSatisfy(file ->
+                assertThat(sweep.resolve(file)).content().contains("The rounds may differ in my node."));
     }
 
     @Test
@@ -146,7 +173,7 @@ class JepsenSweepIT {
 
         afterTheReplay("# another release");
         assertThat(sweep("--resume", "--repeat", "3")).isEqualTo(255);
-        assertThat(out.toString()).contains("Different maelstrom-hash: ");
+        assertThat(out.toString()).contains("Changed: jepsen's maelstrom of Maelstrom.");
     }
 
     private void endWithException(String text) throws IOException {
@@ -165,9 +192,10 @@ class JepsenSweepIT {
         assertThat(sweep("--repeat", "2")).as(out.toString()).isEqualTo(1);
 
         assertThat(out.toString())
-                .contains("[2/2] ours at 20/s: no latencies, not valid. Node n0 crashed with exit status 3.\n");
+                .contains("[2/2] ours at 20/s: no latencies, not valid. Node n0 crashed with exit status 3. Its "
+                        + "stderr ends with \"arguments=0 ");
         assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).last().asString()
-                .endsWith(",20,,,,,,,,,,,,,,false,no latencies,,");
+                .endsWith(",20,,,,,,,,,,,,,,false,no latencies,,,");
     }
 
     @Test
@@ -176,7 +204,8 @@ class JepsenSweepIT {
 
         assertThat(sweep()).isEqualTo(255);
 
-        assertThat(out.toString()).contains("status 255: clojure.lang.ExceptionInfo: Expected node n0", "output.txt");
+        assertThat(out.toString()).contains("status 255: clojure.lang.ExceptionInfo: Expected node n0",
+                "arguments=0", sweep.resolve("001-ours-20-1").toString());
     }
 
     @Test
@@ -217,16 +246,14 @@ class JepsenSweepIT {
     void keepsAnEditedReport() throws IOException {
         assertThat(sweep()).isZero();
         Files.writeString(sweep.resolve("sweep.csv"), "My column");
-        assertThat(sweep("--resume", "--repeat", "2")).isZero();
-        assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(3);
-        Files.writeString(sweep.resolve("report.md"), "My conclusion");
-        assertThat(sweep("--again")).isZero();
 
-        assertThat(sweep.resolve("earlier-report").toFile().list()).containsExactly("sweep.csv");
-        assertThat(sweep.resolve("earlier-report/sweep.csv")).hasContent("My column");
-        assertThat(sweep.resolve("earlier-report-2/report.md")).hasContent("My conclusion");
-        assertThat(sweep.resolve("report.md")).content().contains("| ours |");
-        assertThat(out.toString()).contains("you may have edited are now in '" + sweep.resolve("earlier-report-2"));
+        assertThat(sweep("--resume", "--repeat", "2")).isEqualTo(254);
+        assertThat(sweep("--again")).isEqualTo(254);
+
+        assertThat(out.toString()).contains(sweep.resolve("sweep.csv").toString());
+        assertThat(sweep.resolve("sweep.csv")).hasContent("My column");
+        assertThat(sweep.resolve("001-ours-20-1")).exists();
+        assertThat(sweep.resolve("002-ours-20-2")).doesNotExist();
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.assertj.core.api.Assertions;
 
 /** Writes the report on a made-up sweep of two nodes, with every column that a sweep can have. */
 final class SampleSweep {
@@ -35,6 +34,6 @@ final class SampleSweep {
                     """.formatted(isFirst ? 1 : 2.69, isFirst ? 10 : 61 + point.repetition()));
             tests.put(point, store.end(point));
         }
-        FakeFigures.report(grid, tests).write(directory, "maelstrom/maelstrom sweep", Assertions::fail);
+        FakeFigures.report(grid, tests).write(directory, "maelstrom/maelstrom sweep");
     }
 }

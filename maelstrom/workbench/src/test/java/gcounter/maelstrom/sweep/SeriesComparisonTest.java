@@ -67,6 +67,17 @@ class SeriesComparisonTest {
     }
 
     @Test
+    void theThroughputAfterTheWarmUpDecidesIfEachTestHasOne() {
+        round(FakeFigures.behind(500, 600), FakeFigures.behind(410, 438));
+        round(FakeFigures.behind(500, 600), FakeFigures.behind(410, 438));
+        assertThat(answer()).noneMatch(line -> line.contains("0.82×"))
+                .last().asString().startsWith("now against before: throughput after the warm-up 0.73×");
+
+        round(FakeFigures.behind(500, 600), FakeFigures.of(Verdict.VALID, 0.59, 1, Map.of()));
+        assertThat(answer()).last().asString().startsWith("now against before: throughput 0.82×");
+    }
+
+    @Test
     void comparesTheThroughputWhereOneFallsShort() {
         round(1, 0.3);
         round(1, 0.3);

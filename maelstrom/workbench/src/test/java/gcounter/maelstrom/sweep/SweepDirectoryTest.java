@@ -3,15 +3,13 @@ package gcounter.maelstrom.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gcounter.lab.experiment.ExperimentException;
 import gcounter.lab.experiment.Variant;
+import gcounter.lab.run.ExperimentException;
 import gcounter.lab.run.ReportLedger;
 import gcounter.maelstrom.check.Verdict;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -19,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -28,8 +27,6 @@ class SweepDirectoryTest {
             Variant.NONE);
     private static final Series TWO = new Series(Path.of("/bin/two"), "two", List.of(), "quick", 3, 10, "4n",
             Variant.NONE);
-
-    private final List<String> console = new ArrayList<>();
 
     @TempDir
     private Path directory;
@@ -79,14 +76,14 @@ class SweepDirectoryTest {
     }
 
     @Test
-    void refusesAllTestsIfOneProgramHasChanged() throws Exception {
+    void refusesAllTestsIfOneHadOtherConditions() throws Exception {
         Grid grid = grid(1000);
         finish(grid.points().get(0), "true", 1000, 4);
         finish(grid.points().get(1), "true", 1000, 4);
         Path results = store.directory().resolve(grid.points().get(1).id()).resolve("results.json");
-        Files.writeString(results, "{\"conditions\": {\"program\": \"old\"}," + Files.readString(results).substring(1));
+        Files.writeString(results, "{\"conditions\": {\"jdk\": \"old\"}," + Files.readString(results).substring(1));
         assertThatThrownBy(() -> finished(grid)).isInstanceOf(ExperimentException.class)
-                .hasMessageContainingAll("Different program-hash: ", "without --resume");
+                .hasMessageContainingAll("Different jdk: ", "without --resume");
         assertThat(results).exists();
     }
 
@@ -122,30 +119,42 @@ class SweepDirectoryTest {
     }
 
     @Test
-    void clearsOnlyTheFilesOfASweep() throws Exception {
-        Path test = Files.createDirectories(store.directory().resolve("2026-notes-1"));
-        assertThatThrownBy(() -> store.clear(console::add)).hasMessageContaining("has no grid.json");
-        assertThat(test).exists();
+    void clearsOnlyWhatItsRecordsList() throws Exception {
+        Grid grid = grid(1);
+        List<String> users = List.of("2027-01-06", "009-one-1-node-0-ms-latency-1-1", "flame-graphs");
+        store.store(grid, null);
+        for (String name : users) {
+            Files.createDirectories(store.directory().resolve(name));
+        }
+        finish(grid.points().get(0), "true", 1, 4);
+        store.begin(grid.points().get(1));
+        store.createFlameGraphs();
+        store.replaceReports(Map.of(store.directory().resolve("report.md"), "1.20×"));
+        store.replaceReports(Map.of(store.directory().resolve("report.md"), "1.30×"));
 
-        store.store(grid(1), null);
-        Files.createFile(store.directory().resolve("report.html"));
-        Files.createFile(store.directory().resolve("notes.md"));
-        store.clear(console::add);
-        assertThat(store.directory().toFile().list()).containsExactly("notes.md");
+        store.clear();
+
+        assertThat(store.directory().toFile().list((_, name) -> !name.startsWith(".")))
+                .containsExactlyInAnyOrderElementsOf(users);
     }
 
     @Test
-    void replacesAndClearsItsOwnReportsWithoutACopy() throws Exception {
-        Path report = store.directory().resolve("report.md");
-        store.store(grid(1), null);
-        store.replaceReports(Map.of(report, "1.20×"), console::add);
-        store.replaceReports(Map.of(report, "1.30×"), console::add);
-        assertThat(Files.readString(report)).isEqualTo("1.30×");
+    void clearsNoSweepThatListsNothing() throws Exception {
+        Grid grid = grid(1);
+        finish(grid.points().get(0), "true", 1, 4);
 
-        store.clear(console::add);
+        assertThatThrownBy(store::clear).hasMessageContaining("remove it yourself");
 
-        assertThat(store.directory()).isEmptyDirectory();
-        assertThat(console).isEmpty();
+        assertThat(finished(grid)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true", "'\"unknown\"', true"})
+    void keepsTheHistoryOfATestThatIsNotValid(String valid, boolean isKept) throws Exception {
+        Point point = grid(1).points().getFirst();
+        finish(point, valid, 1, 4);
+
+        assertThat(Files.exists(store.latest(point).resolve("history.jsonl"))).isEqualTo(isKept);
     }
 
     @Test
@@ -153,11 +162,10 @@ class SweepDirectoryTest {
         Path report = store.directory().resolve("report.md");
         store.store(grid(1), null);
         Files.write(store.directory().resolve(ReportLedger.FILE), new byte[] {(byte) 0xff, '\n'});
-        store.replaceReports(Map.of(report, "first"), console::add);
-        store.replaceReports(Map.of(report, "second"), console::add);
+        store.replaceReports(Map.of(report, "first"));
+        store.replaceReports(Map.of(report, "second"));
 
         assertThat(report).hasContent("second");
-        assertThat(console).isEmpty();
     }
 
     @ParameterizedTest
@@ -169,11 +177,10 @@ class SweepDirectoryTest {
         new ReportLedger(store.directory()).enter(Map.of(report, "never written"));
         String entries = Files.readString(ledger);
         Files.writeString(ledger, entries.substring(0, entries.length() - lostCharacters));
-        store.replaceReports(Map.of(report, "first"), console::add);
-        store.replaceReports(Map.of(report, "second"), console::add);
+        store.replaceReports(Map.of(report, "first"));
+        store.replaceReports(Map.of(report, "second"));
 
         assertThat(report).hasContent("second");
-        assertThat(console).isEmpty();
     }
 
     @ParameterizedTest
@@ -181,19 +188,14 @@ class SweepDirectoryTest {
     void keepsEveryEditOfAReport(String name) throws Exception {
         Path report = store.directory().resolve(name);
         store.store(grid(1), null);
+        store.replaceReports(Map.of(report, "1.20×"));
         Files.writeString(report, "Mine");
-        store.replaceReports(Map.of(report, "1.20×"), console::add);
-        Files.writeString(report, "1.20×", StandardCharsets.UTF_16);
-        store.replaceReports(Map.of(report, "1.30×"), console::add);
-        Files.writeString(report, "1.31×");
-        store.clear(console::add);
 
-        assertThat(report.resolveSibling("earlier-report").resolve(name)).hasContent("Mine");
-        assertThat(report.resolveSibling("earlier-report-2").resolve(name)).content(StandardCharsets.UTF_16)
-                .isEqualTo("1.20×");
-        assertThat(report.resolveSibling("earlier-report-3").resolve(name)).content(StandardCharsets.UTF_8)
-                .isEqualTo("1.31×");
-        assertThat(console).hasSize(3).last().asString().contains("earlier-report-3");
+        assertThatThrownBy(() -> store.replaceReports(Map.of(report, "1.30×"))).hasMessageContaining(name);
+        assertThatThrownBy(store::clear).hasMessageContaining(name);
+
+        assertThat(report).hasContent("Mine");
+        assertThat(store.holds(grid(1))).isTrue();
     }
 
     @Test
@@ -260,8 +262,8 @@ class SweepDirectoryTest {
             """);
         assertThat(report.csv().lines()).hasSize(9).element(1).isEqualTo(
                 "\"one, 1 node, 0 ms latency\",/bin/one,'--ack local,1,0,4n,1,1000,1000.0,0.0,,1.5,2.0,2.0,8.0,9.0,"
-                + "7,1,2,0.5,100.0,true,,2.5,7.0");
-        report.write(directory.resolve("s"), "maelstrom sweep", console::add);
+                + "7,1,2,0.5,100.0,true,,,2.5,7.0");
+        report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(new ObjectMapper().readTree(directory.resolve("s/sweep.json").toFile())
                 .findValuesAsString("knee-is-lower-bound")).containsExactly("true", "false");
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("maelstrom sweep", "2,000");
@@ -276,9 +278,10 @@ class SweepDirectoryTest {
         SweepReport report = FakeFigures.report(grid, finished(grid));
         assertThat(report.table().main().text().lines().toList().get(2)).startsWith("one ").contains("–")
                 .endsWith("no verdict, 3 failed or timed out, no latencies");
-        assertThat(report.csv().lines().toList().get(0)).endsWith(",valid,remark,add-p50,add-p99");
-        assertThat(report.csv().lines().toList().get(2)).contains(",,,,,").endsWith(",0.5,,unknown,no latencies,,");
-        report.write(directory.resolve("s"), "maelstrom sweep", console::add);
+        assertThat(report.csv().lines().toList().get(0))
+                .endsWith(",valid,remark,achieved-after-warm-up,add-p50,add-p99");
+        assertThat(report.csv().lines().toList().get(2)).contains(",,,,,").endsWith(",0.5,,unknown,no latencies,,,");
+        report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(Files.readString(directory.resolve("s/report.html"))).contains("no latencies: one at 2,000/s");
         JsonNode step = new ObjectMapper().readTree(directory.resolve("s/sweep.json").toFile())
                 .at("/curves/0/steps/1");
@@ -292,7 +295,7 @@ class SweepDirectoryTest {
         finish(grid.points().get(0), "true", 1000, 4);
 
         new SweepReport(grid, finished(grid), List.of(), List.of(), true)
-                .write(store.directory(), "maelstrom sweep", console::add);
+                .write(store.directory(), "maelstrom sweep");
 
         assertThat(List.of("report.html", "report.md", "table.txt")).allSatisfy(file ->
                 assertThat(store.directory().resolve(file)).content().contains("A partial report", "1 of 8 tests"));
@@ -307,7 +310,7 @@ class SweepDirectoryTest {
         finish(grid.points().get(1), "\"unknown\"", 1000, 1);
         SweepReport report = FakeFigures.report(grid, finished(grid));
         assertThat(report.valid()).isEqualTo(Verdict.UNKNOWN);
-        report.write(directory.resolve("s"), "maelstrom sweep", console::add);
+        report.write(directory.resolve("s"), "maelstrom sweep");
         assertThat(directory.resolve("s/table.txt")).content().contains("no verdict");
         assertThat(directory.resolve("s/report.html")).content().contains("no verdict");
         assertThat(directory.resolve("s/sweep.json")).content().contains("\"valid\" : \"unknown\"");

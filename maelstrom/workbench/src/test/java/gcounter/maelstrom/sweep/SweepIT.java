@@ -111,7 +111,7 @@ class SweepIT {
         Programs.write(bin, Files.readString(bin) + "# edited\n");
 
         assertThat(sweep("--name", "mine", "--rate", "100", "--resume", "--", "correct")).isEqualTo(255);
-        assertThat(err.toString()).contains("Different program-hash: ");
+        assertThat(err.toString()).contains("Changed: " + bin.getFileName(), "--same-program");
         assertThat(results).hasContent(first);
 
         assertThat(sweep("--name", "mine", "--rate", "100", "--again", "--", "correct")).isZero();

@@ -1,4 +1,4 @@
-package gcounter.lab.experiment;
+package gcounter.lab.run;
 
 import java.io.IOException;
 

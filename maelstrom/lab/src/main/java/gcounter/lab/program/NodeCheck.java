@@ -1,0 +1,92 @@
+package gcounter.lab.program;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds out whether one of our launchers would run something else than the user means. Stateless. */
+public final class NodeCheck {
+    /** A line of {@code -XX:+PrintFlagsFinal}: the flag's name, its value and its kind. */
+    private static final Pattern FLAG = Pattern.compile("(?m)^ *\\w+ (\\w+) +:?= (\\S*) +\\{(.*?)}");
+    private static final String WITH_C2 = "-XX:TieredStopAtLevel=4";
+    /** The jar is {@code CLONE/MODULE/target/NAME}. */
+    private static final String CLONE_OF_JAR = "../../..";
+
+    private NodeCheck() {}
+
+    /**
+     * Returns a refusal if a program runs a clone's jar that does not match its sources. The launchers leave this check
+     * to whoever measures their start.
+     */
+    public static Optional<String> staleJar(Path program) throws InterruptedException {
+        for (Path jar : ProgramFiles.of(program).builtJars()) {
+            Path clone = jar.resolve(CLONE_OF_JAR).normalize();
+            String module = clone.relativize(jar).getName(0).toString();
+            try {
+                if (Files.exists(clone.resolve(".mvn/checksum"))) {
+                    Command.run(clone, Map.of(), List.of("sh", ".mvn/checksum", "check", module));
+                }
+            } catch (Command.Failed _) {
+                return Optional.of(jar + " does not match its sources: run 'mvn -Dquick package' in " + clone);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Starts a launcher's JVM without the node, which also makes the class-data archive for its options. Returns a
+     * refusal if the JVM rejects the variant's options, or if it lacks the compiler that reads one of them.
+     *
+     * @param directory the node's working directory
+     */
+    public static Optional<String> uselessOptions(Path program, NodeJvm jvm, Path directory)
+            throws InterruptedException {
+        ProgramFiles files = ProgramFiles.of(program);
+        if (files.modules().isEmpty() || !files.reads(JvmOptions.LAUNCHER_VARIABLE)) {
+            return Optional.empty();
+        }
+        Map<String, String> environment =
+                new NodeJvm(jvm.jdk(), jvm.options() + " -XX:+PrintFlagsFinal -version").environment(program);
+        environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
+        try {
+            return unreadFlag(jvm.options(), Command.run(directory, environment, List.of(program.toString())));
+        } catch (Command.Failed e) {
+            // Without options of its own, the program is to blame, and the run reports that.
+            return jvm.options().isEmpty() ? Optional.empty()
+                    : Optional.of(program.getFileName() + " can't start with " + jvm.options() + ": " + complaint(e));
+        }
+    }
+
+    private static String complaint(Command.Failed failure) {
+        return failure.getMessage().lines().filter(line -> !line.contains("Picked up ") && !FLAG.matcher(line).find())
+                .map(String::strip).collect(Collectors.joining(" "));
+    }
+
+    /** @param listing the output of {@code -XX:+PrintFlagsFinal} */
+    private static Optional<String> unreadFlag(String options, String listing) {
+        Map<String, String> values = new HashMap<>();
+        Set<String> ofC2 = new HashSet<>();
+        for (MatchResult flag : FLAG.matcher(listing).results().toList()) {
+            values.put(flag.group(1), flag.group(2));
+            if (flag.group(3).startsWith("C2")) {
+                ofC2.add(flag.group(1));
+            }
+        }
+        if ("4".equals(values.get("TieredStopAtLevel"))) {
+            return Optional.empty();
+        }
+        return JvmOptions.parse(Stream.of(options)).stream().map(JvmOption::name).filter(ofC2::contains).findFirst()
+                .map(flag -> flag + " has no effect, because only the optimising compiler reads it, and the node runs"
+                        + " without that compiler. To turn it on for both sides, put COUNTER_JAVA_OPTS=" + WITH_C2
+                        + " before the command");
+    }
+}

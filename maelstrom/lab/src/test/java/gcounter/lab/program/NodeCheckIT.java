@@ -1,0 +1,69 @@
+package gcounter.lab.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gcounter.lab.experiment.Builds;
+import gcounter.lab.experiment.Variant;
+import gcounter.testkit.Repository;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Asks the node's real launcher, and a real JVM. */
+class NodeCheckIT {
+    private static final Path LAUNCHER = Repository.path("maelstrom/counter");
+
+    @TempDir
+    private Path directory;
+
+    private Optional<String> refusal(String options) throws InterruptedException {
+        return NodeCheck.uselessOptions(LAUNCHER, new NodeJvm(null, options), directory);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-XX:-DoEscapeAnalysis, DoEscapeAnalysis", "-Xss1m -XX:MaxInlineSize=70, MaxInlineSize"})
+    void refusesAFlagOfACompilerThatIsOff(String options, String flag) throws InterruptedException {
+        assertThat(refusal(options).orElseThrow()).startsWith(flag).contains("-XX:TieredStopAtLevel=4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:TieredStopAtLevel=4 -XX:-DoEscapeAnalysis", "-XX:-TieredCompilation -XX:-UseSuperWord",
+        "-XX:C1MaxInlineSize=70", "-Dunused=1"})
+    void takesOptionsThatReachTheNode(String options) throws InterruptedException {
+        assertThat(refusal(options)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-XX:+UseCompactObjectHeader, Did you mean", "-XX:AOTCache=none.aot, none.aot is missing"})
+    void saysWhyANodeCannotStart(String options, String reason) throws InterruptedException {
+        assertThat(refusal(options).orElseThrow()).contains(reason).hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void findsAStaleJarBehindAWrapper(int checksumStatus, boolean isStale) throws Exception {
+        Files.writeString(Files.createDirectories(directory.resolve(".mvn")).resolve("checksum"),
+                "[ \"$*\" != 'check node' ] || exit " + checksumStatus);
+        Files.writeString(Files.createDirectories(directory.resolve("node/target")).resolve("node-app.jar"), "jar");
+        Files.writeString(directory.resolve("launch.sh"), "java -jar node/target/node-app.jar");
+        Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\nexec ./launch.sh");
+
+        assertThat(NodeCheck.staleJar(wrapper).isPresent()).isEqualTo(isStale);
+    }
+
+    @Test
+    void noRevisionRunsWithAnAotCache() {
+        List<Variant> variants =
+                List.of(new Variant("before", "HEAD", "", ""), new Variant("aot", "", "", "-XX:AOTCache=node.aot"));
+
+        assertThatThrownBy(() -> new Builds(variants, Map.of(), _ -> { })).hasMessageContainingAll("AOTCache", "--rev");
+    }
+}

@@ -1,0 +1,116 @@
+package gcounter.lab.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FingerprintTest {
+    @TempDir
+    private Path directory;
+
+    private Path write(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a/b/c/d/e/bin/launcher, true", "a/b/c/d/e/lib/node.jar, true", "a/b/c/d/e/a.out, true",
+        "far/away.py, true", "a/b/c/d/e/node.log, false", "a/b/c/d/e/doc/notes.md, false"})
+    void noticesAChangeOfWhatAWrapperRuns(String changed, boolean isNoticed) throws IOException {
+        List<String> plain = List.of("lib/node.jar", "a.out", "node.log", "doc/notes.md");
+        for (String name : plain) {
+            write("a/b/c/d/e/" + name, "first");
+        }
+        write("a/b/c/d/e/bin/launcher", "#!/bin/sh\n# See doc/notes.md\nexec java -jar $home/lib/node.jar\n");
+        Path wrapper = write("a/b/c/d/e/wrapper", "#!/bin/sh\n./a.out </proc/uptime | " + write("far/away.py", "first")
+                + " | \"$(dirname \"$0\")\"/bin/launcher 2>node.log\n");
+        Fingerprint fingerprint = Fingerprint.NONE.with("", wrapper);
+
+        Path file = write(changed, "second");
+        Throwable failure = catchThrowable(() -> fingerprint.requireUnchanged("Start again."));
+
+        if (isNoticed) {
+            assertThat(failure).hasMessageStartingWith(file + " has changed");
+        } else {
+            assertThat(failure).isNull();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.py, true", "logic.py, true", "settings.json, true", "lib/inner/deep.py, true",
+        "NOTES.md, false", "notes.txt, false", "other.rb, false", "run.sh, false", "unnamed/far.py, false",
+        ".logic.py, false"})
+    void namesTheFileOfAScriptThatHasChanged(String changed, boolean counts) throws IOException {
+        for (String name : List.of("logic.py", "settings.json", "lib/inner/deep.py", "NOTES.md", "notes.txt",
+                "other.rb", "run.sh", "unnamed/far.py", ".logic.py")) {
+            write(name, "first");
+        }
+        Path node = write("node.py", """
+                #!/usr/bin/env python3
+                'See NOTES.md and notes.txt'
+                import logic, lib.inner.deep
+                open("settings.json")
+                """);
+        Map<String, String> recorded = Fingerprint.NONE.with("", node).hashes();
+
+        Files.writeString(directory.resolve(changed), "# more", StandardOpenOption.APPEND);
+
+        assertThat(Fingerprint.NONE.with("", node).changesSince(recorded))
+                .isEqualTo(counts ? List.of(changed) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'#!/usr/bin/python3'", "'#!/bin/sh\nexec python3 main.py'"})
+    void findsTheModulesOfAScriptWithoutAnExtension(String script) throws IOException {
+        Path node = write("node", script);
+        write("main.py", "import logic");
+        write("logic.py", "first");
+        Map<String, String> recorded = Fingerprint.NONE.with("now", node).hashes();
+
+        write("logic.py", "second");
+
+        assertThat(Fingerprint.NONE.with("now", node).changesSince(recorded)).containsExactly("logic.py of now");
+    }
+
+    @Test
+    void aNewFileCountsOnlyIfTheScriptNamesIt() throws IOException {
+        Path node = write("node.py", "#!/usr/bin/python3\nopen('settings.json')");
+        Map<String, String> recorded = Fingerprint.NONE.with("", node).hashes();
+
+        write("plot.py", "first");
+        write("settings.json", "first");
+
+        assertThat(Fingerprint.NONE.with("", node).changesSince(recorded)).containsExactly("settings.json");
+    }
+
+    @Test
+    void ourJarIsTheSameAnywhereIfItsSourcesAre() throws IOException {
+        Map<String, String> recorded = Fingerprint.NONE.with("", jar("a", "node.1.cksum", "Node.class")).hashes();
+
+        assertThat(Fingerprint.NONE.with("", jar("b", "node.1.cksum", "Other.class")).changesSince(recorded)).isEmpty();
+        assertThat(Fingerprint.NONE.with("", jar("c", "node.2.cksum", "Node.class")).changesSince(recorded))
+                .containsExactly("node.jar");
+    }
+
+    private Path jar(String build, String checksum, String entry) throws IOException {
+        Path jar = write(build + "/node.jar", "");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("META-INF/sources/" + checksum));
+            out.putNextEntry(new ZipEntry(entry));
+        }
+        return jar;
+    }
+}
