@@ -384,7 +384,7 @@ class DiagnosisTest {
 
     /** With these seeds, the kill comes before the node's first read. */
     @ParameterizedTest
-    @ValueSource(ints = {161, 185, 371})
+    @ValueSource(ints = {161, 185, 826})
     void aRestartIsBlamedAlsoIfNobodyReadTheNodeBeforeItsKill(int seed) throws IOException {
         Simulation simulation = new Simulation(Setup.of(seed, Mistake.MEMORY_ONLY));
         simulation.run();

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Thorough
 class TwoMistakesTest {
-    private static final int MOST_SEEDS = 30;
+    /** A duplicate that counts and gossip that is lost blur each other, so only one test in twenty proves either. */
+    private static final int MOST_SEEDS = 100;
     private static final Pattern NAMED_READ = Pattern.compile("Read (\\d+) at ");
 
     /** The symptoms that a verdict may name, each with the kinds of cause that can produce it. */
