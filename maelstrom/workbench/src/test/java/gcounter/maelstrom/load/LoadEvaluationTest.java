@@ -41,7 +41,7 @@ class LoadEvaluationTest {
     void warnsIfManyAddsAreInDoubt() {
         LoadResults finding = judge(50);
         assertThat(finding.valid()).isEqualTo(Verdict.VALID);
-        assertThat(finding.warning()).startsWith("With 50 adds in doubt");
+        assertThat(finding.warning()).contains("50 in doubt");
     }
 
     @Test

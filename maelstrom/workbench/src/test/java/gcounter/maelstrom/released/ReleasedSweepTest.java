@@ -6,6 +6,7 @@ import gcounter.lab.program.Conditions;
 import gcounter.lab.program.Machine;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.run.Environment;
+import gcounter.lab.run.ReportLedger;
 import gcounter.maelstrom.cli.Main;
 import gcounter.testkit.Release;
 import java.io.File;
@@ -14,6 +15,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,14 +53,25 @@ class ReleasedSweepTest {
         assertThat(program.toFile().setExecutable(true)).isTrue();
         replace("grid.json", NODE, program.toString());
         recordThisMachine();
+        removeUnlistedReports();
         measuredHere("001-ours-50-1", program);
         measuredHere("002-ours-100-1", program);
         replace("001-ours-50-1/results.json", "{\n  \"valid?\" : true", "{\n  \"valid?\" : " + valid);
 
-        assertThat(run("sweep", "--resume", "--bin", "ours=" + program, "--node-count", "1", "--rate",
+        assertThat(run("sweep", "--resume", "--same-program", "--bin", "ours=" + program, "--node-count", "1", "--rate",
                 "50,100", "--concurrency", "4n", "--time-limit", "2", "--warm-up", "1", "--recovery-time", "0"))
                 .as(out.toString()).isEqualTo(status);
         assertThat(out.toString()).contains(release.expected("sweep.rate"), release.expected("sweep.p99"));
+    }
+
+    /** That is a step of the upgrade from 1.14.0 and earlier. */
+    private void removeUnlistedReports() throws IOException {
+        Path sweep = directory.resolve("store/sweep/sample");
+        if (!Files.exists(sweep.resolve(ReportLedger.FILE))) {
+            for (String report : List.of("sweep.json", "sweep.csv", "table.txt", "report.md", "report.html")) {
+                Files.deleteIfExists(sweep.resolve(report));
+            }
+        }
     }
 
     /** A sweep refuses tests from other machines. Older releases recorded no machine. */

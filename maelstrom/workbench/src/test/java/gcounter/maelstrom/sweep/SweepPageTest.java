@@ -36,7 +36,8 @@ class SweepPageTest {
         SampleSweep.write(directory);
 
         assertThat(directory.resolve("sweep.csv")).content().contains(",valid,remark,cold-cpu-us-per-op,"
-                + "warm-cpu-us-per-op,read-p50,read-p99,messages-per-second,cores-per-node,add-p50,add-p99\n");
+                + "warm-cpu-us-per-op,read-p50,read-p99,messages-per-second,cores-per-node,"
+                + "achieved-after-warm-up,add-p50,add-p99\n");
     }
 
     @Test
