@@ -20,17 +20,21 @@ check_sources() {
 # Sets $shaping to those of $user_options that the JVM requires an archive to be made with, and $shape to a name for
 # them. They change the layout of objects, or the modules. From 32 GiB on, a heap has no compressed pointers.
 find_shaping_options() {
-    shaping= shape=
-    for option in $user_options; do
+    shaping= shape= first_word=
+    for word in $user_options; do
+        option=${word#[\"\']}
+        option=$first_word${option%[\"\']} first_word=
         parse_option "$option"
         case $flag in
-            UseZGC | UseCompressed* | UseCompactObjectHeaders | CompactStrings | ObjectAlignmentInBytes) ;;
+            --add-exports | --add-modules | --add-opens | --add-reads | --enable-native-access)
+                first_word=$option=
+                continue
+                ;;
             --add-exports=* | --add-modules=* | --add-opens=* | --add-reads=* | --enable-native-access=*) ;;
-            MaxHeapSize) [ "$bytes" -gt $((31 << 30)) ] || continue ;;
+            UseZGC | UseCompressed* | UseCompactObjectHeaders | CompactStrings | ObjectAlignmentInBytes) ;;
+            InitialHeapSize | M??HeapSize | MaxRAM) [ "$bytes" -gt $((31 << 30)) ] || continue ;;
             *) continue ;;
         esac
-        option=${option#[\"\']}
-        option=${option%[\"\']}
         shaping="$shaping $option"
         shape=$shape,${option#-XX:}
     done
@@ -92,6 +96,6 @@ run_node() {
     check_aot_cache
     is_replaced -XX:SharedArchiveFile= || find_archive $program
     # With -cp, a node starts sooner than with -jar.
-    run_java "$memory $compiler $output $strict_cache" "$options" ${archive:+"-XX:SharedArchiveFile=$archive"} \
+    run_java "$memory $compiler $output" "$options" $strict_cache ${archive:+"-XX:SharedArchiveFile=$archive"} \
         -cp "$jar" $program "$@"
 }

@@ -139,7 +139,7 @@ class ClassDataArchiveIT {
     @ParameterizedTest
     @Thorough
     @ValueSource(strings = {"-XX:+UseCompactObjectHeaders", "-XX:+UseZGC", "-XX:-UseCompressedOops", "-Xmx40g",
-        "--add-opens=java.base/java.lang=ALL-UNNAMED"})
+        "--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-modules java.sql"})
     void isMadeWithTheOptionsThatShapeIt(String option) throws Exception {
         environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
         environment.put("COUNTER_JAVA_OPTS", option + " -Xlog:class+load:file=class-log");
@@ -161,7 +161,12 @@ class ClassDataArchiveIT {
         environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
         run();
 
-        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot -XX:+UseCompactObjectHeaders");
+        environment.put("COUNTER_JAVA_OPTS", "");
+        environment.put("JAVA_TOOL_OPTIONS", "'-XX:AOTCache=" + home.resolve("no such.aot") + "'");
+        assertThat(refusal()).contains("a house/no such.aot is missing");
+        environment.remove("JAVA_TOOL_OPTIONS");
+
+        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot -XX:AOTMode=auto -XX:+UseCompactObjectHeaders");
         assertThat(refusal()).contains("AOT cache");
 
         environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
