@@ -10,7 +10,8 @@ import java.util.Locale;
  *
  * @param asked             operations per second
  * @param achieved          operations that began per second
- * @param afterWarmUp       the same without the warm-up; null if that leaves no time, and up to 2.0.0
+ * @param afterWarmUp       the same without the warm-up, and at most {@code asked}, because more is the backlog of the
+ *                          warm-up. Null if that leaves no time, and up to 2.0.0
  * @param missing           the fraction of the scheduled operations that never began. Jepsen's Maelstrom has no
  *                          schedule, so there it is the shortfall of the rate, or 0 if the test kept up
  * @param limit             the {@code Bottleneck}: {@code node}, {@code workbench},
@@ -33,9 +34,9 @@ public record RateResult(double asked, Double achieved, Double afterWarmUp, Doub
         return new RateResult(asked, achieved, null, null, null, null, null, null);
     }
 
-    /** Returns {@code afterWarmUp}, given the operations that began then. */
-    public static Double afterWarmUp(long began, double seconds, double warmUp) {
-        return seconds > warmUp ? began / (seconds - warmUp) : null;
+    /** Returns {@code afterWarmUp}, given the operations that began in the seconds that are left. */
+    public static Double afterWarmUp(double asked, long began, double seconds) {
+        return seconds > 0 ? Math.min(asked, began / seconds) : null;
     }
 
     /** The bottleneck of a test that fell more than 1 % short of its rate. */

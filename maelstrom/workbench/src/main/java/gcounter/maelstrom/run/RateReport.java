@@ -61,7 +61,8 @@ final class RateReport {
         Bottleneck found = missing > TOLERATED ? Bottleneck.of(options, missing, saturation, cores, waits) : null;
         Limit limit = found == null ? Limit.NONE : found.limit();
         List<Double> unread = IntStream.range(0, nodes).mapToObj(saturation::backlogged).toList();
-        Double afterWarmUp = RateResult.afterWarmUp(pace.warm, pace.seconds, options.load().warmUp());
+        Double afterWarmUp =
+                RateResult.afterWarmUp(options.load().rate(), pace.warm, pace.seconds - options.load().warmUp());
         results = new RateResult(options.load().rate(), achieved, afterWarmUp, missing, limit, saturation.starved(),
                 unread, cores);
         remark = found == null ? "" : describeShortfall(achieved, found);

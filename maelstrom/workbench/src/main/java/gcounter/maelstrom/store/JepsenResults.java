@@ -132,7 +132,7 @@ public final class JepsenResults {
         double reached = Math.min(1, achieved / settings.rate());
         double waiting = Math.min(1, allWaiting / NANOS / seconds);
         boolean keptUp = reached >= LEAST_RATE && waiting <= MOST_WAITING;
-        Double afterWarmUp = RateResult.afterWarmUp(invokedWarm, seconds, settings.warmUp());
+        Double afterWarmUp = RateResult.afterWarmUp(settings.rate(), invokedWarm, seconds - settings.warmUp());
         double missing = keptUp ? 0 : 1 - reached;
         return new RateResult(settings.rate(), achieved, afterWarmUp, missing, null, waiting, null, null);
     }

@@ -51,10 +51,16 @@ record SeriesMeasurement(String label, RateStep step) implements Measurement {
         return List.of();
     }
 
-    /** Returns whether each test has a rate after the warm-up. Those of 2.0.0 and earlier have none. */
+    /** Returns whether the rate after the warm-up shows how much each of its tests carried. */
     boolean hasWarmRate() {
-        return step.tests().stream().allMatch(test -> Double.isNaN(test.get(SweepFigure.THROUGHPUT))
-                || !Double.isNaN(test.get(SweepFigure.WARM_THROUGHPUT)));
+        return step.tests().stream().allMatch(this::hasWarmRate);
+    }
+
+    /** Tests up to 2.0.0 have none. One that is still catching up has the full rate, although it is behind. */
+    private boolean hasWarmRate(TestFigures test) {
+        double warm = test.get(SweepFigure.WARM_THROUGHPUT);
+        boolean hasCrashed = Double.isNaN(test.get(SweepFigure.THROUGHPUT));
+        return hasCrashed || (test.keptUp() ? !Double.isNaN(warm) : warm < step.rate());
     }
 
     /** Returns the figures that can get a verdict. */

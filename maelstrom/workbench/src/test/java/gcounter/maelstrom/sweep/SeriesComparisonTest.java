@@ -6,6 +6,7 @@ import gcounter.lab.comparison.OverallVerdict;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.stats.RatioVerdict;
 import gcounter.maelstrom.check.Verdict;
+import gcounter.maelstrom.results.RateResult;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +76,15 @@ class SeriesComparisonTest {
 
         round(FakeFigures.behind(500, 600), FakeFigures.of(Verdict.VALID, 0.59, 1, Map.of()));
         assertThat(answer()).last().asString().startsWith("now against before: throughput 0.82×");
+    }
+
+    @Test
+    void catchingUpIsNoThroughput() {
+        double catchingUp = RateResult.afterWarmUp(1000, 2600, 2);
+        round(FakeFigures.behind(900, 900), FakeFigures.behind(720, catchingUp));
+        round(FakeFigures.behind(900, 900), FakeFigures.behind(720, catchingUp));
+
+        assertThat(answer()).last().asString().startsWith("now against before: throughput 0.80×");
     }
 
     @Test
