@@ -25,6 +25,14 @@ class ConsistentInputTest extends AbstractReportTest {
         assertThat(output().contains("raw data")).isEqualTo(!opens);
     }
 
+    @ParameterizedTest
+    @CsvSource({"12, 12.4, true", "12.1, 12.4, false", "1.0e7, 1.045e7, false"})
+    void onlyRoundingExcusesADifference(String score, String nanos, boolean opens) throws IOException {
+        String edited = results("B.c: " + nanos + " ns").toString().replaceFirst("(\"score\":)[^,]+", "$1" + score);
+
+        assertThat(bench(List.of("report", file("results.json", edited)), "")).isEqualTo(opens ? 0 : COULD_NOT_RUN);
+    }
+
     @Test
     void aClassNeedNotHaveTheMethodsOfAnother() throws IOException {
         List<JmhJson> results = results("Maps.get: 10 ns", "Maps.put: 10 ns", "Maps.remove: 10 ns",

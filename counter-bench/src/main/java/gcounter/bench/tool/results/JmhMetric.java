@@ -109,7 +109,7 @@ record JmhMetric(Double score, Double scoreError, String scoreUnit, Map<String, 
         if (!Double.isFinite(score) || !Double.isFinite(value)) {
             return true;
         }
-        double lastDigit = BigDecimal.valueOf(score).ulp().doubleValue();
+        double lastDigit = Math.min(1, BigDecimal.valueOf(score).stripTrailingZeros().ulp().doubleValue());
         return Math.abs(score - value) <= Math.max(lastDigit / 2, ROUNDING * Math.abs(score));
     }
 

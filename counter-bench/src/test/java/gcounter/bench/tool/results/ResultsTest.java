@@ -56,7 +56,7 @@ class ResultsTest {
     @Test
     void aForkCountsWithTheMeanOfAllItsIterations() throws Exception {
         Score score = Results.read(write("""
-                [{"benchmark": "a.B.c", "mode": "thrpt", "threads": 1, "primaryMetric": {"score": 1, "scoreUnit": "s",
+                [{"benchmark": "a.B.c", "mode": "thrpt", "threads": 1, "primaryMetric": {"score": 41, "scoreUnit": "s",
                 "rawData": [[1, 1, 4], [7, 1, 1, 1, 1, 1, 1, 1, 1, 1, 864]]}}]
                 """)).scores().get(0);
         assertThat(score.values(Description.SCORE).byRound()).containsExactly(2.0, 80.0);

@@ -92,7 +92,7 @@ public final class Sample {
                 .append(mode).append("\",\"threads\":").append(threads)
                 .append(",\"rounds\":\"").append(rounds).append('"')
                 .append(",\"jvm\":\"/opt/somewhere/java\",\"jvmArgs\":[\"-Dhome=/root\",\"-Xmx256m\"],\"params\":{")
-                .append(params).append("},\"primaryMetric\":{\"score\":0,\"scoreUnit\":\"").append(unit).append("\",")
+                .append(params).append("},\"primaryMetric\":{\"scoreUnit\":\"").append(unit).append("\",")
                 .append(raw).append("},\"secondaryMetrics\":").append(secondary).append('}');
         return this;
     }
