@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -284,25 +285,25 @@ class RunIT {
 
     @Test
     @Thorough
-    void refusesToResumeWithOtherSources() throws Exception {
-        Path source = Files.writeString(directory.resolve("Node.java"), "first");
+    void resumesAfterACommitButWithOtherProgramsOnlyIfTheUserSaysSo() throws Exception {
+        Path page = Files.writeString(directory.resolve("README.md"), "first");
         git("init -q");
-        git("add Node.java");
+        git("add README.md");
         git("commit -qm first");
-        Files.writeString(source, "second");
         assertThat(run()).as(err::toString).isZero();
+        Files.writeString(page, "second");
+        git("commit -qam second");
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
 
-        Path untracked = Files.createDirectories(directory.resolve("counter-bench/src/main")).resolve("Mine.java");
-        Files.writeString(untracked, "new");
+        Environment stored = Results.read(directory).environment();
+        Map<String, String> files = new TreeMap<>(stored.files());
+        files.put("other.jar", "gone");
+        stored.withPrograms(files, List.of()).write(Environment.beside(directory.resolve(Results.FILE)));
         assertThat(bench("resume", directory.toString())).isEqualTo(255);
-        Files.delete(untracked);
-        Files.writeString(source, "third");
-        assertThat(bench("resume", directory.toString())).isEqualTo(255);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("The working tree");
-        git("commit -qam third");
-        assertThat(bench("resume", directory.toString())).isEqualTo(255);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Different commit");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Changed: other.jar.");
+
+        assertThat(bench("resume", directory.toString(), "--same-program", "--budget", "3s")).isZero();
+        assertThat(directory.resolve("report.md")).content().contains("The rounds may differ in other.jar.");
     }
 
     @Test

@@ -11,6 +11,7 @@ import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.Variant;
 import gcounter.lab.profile.Profile;
+import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.NodeCheck;
 import gcounter.lab.program.NodeJvm;
 import gcounter.lab.program.Revision;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
@@ -130,8 +132,13 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
         return new Experiment(arguments, selections, built, profile, rule, criteria, alternation);
     }
 
-    /** Returns a refusal if the JVM of a whole node rejects a variant's options, or would not read one of them. */
+    /** Returns a refusal if a JVM rejects a variant's options, or might not use one of them. */
     public Optional<String> uselessOptions() throws IOException, InterruptedException {
+        Stream<Trial> inOneJvm = trials().stream().filter(one -> !one.isWholeNode());
+        if (inOneJvm.map(one -> one.variant().jvm().options()).anyMatch(JvmOptions::haveAotCache)) {
+            return Optional.of("-XX:AOTCache works only with whole nodes, whose launcher checks the cache: use"
+                    + " ColdBenchmark, or leave it out");
+        }
         Set<List<Object>> tried = new HashSet<>();
         for (Trial one : trials().stream().filter(Trial::isWholeNode).toList()) {
             Path program = one.node().program();

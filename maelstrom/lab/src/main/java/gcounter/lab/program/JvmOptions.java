@@ -62,11 +62,11 @@ public final class JvmOptions {
         return defaults.stream().filter(option -> !isReplaced(JvmOption.parse(option), chosen)).toList();
     }
 
-    /** Returns whether a node's JVM gets a flag, from these options or from the variables of this process. */
-    public static boolean sets(String flag, String options) {
-        Stream<String> inherited = Stream.concat(Stream.of(LAUNCHER_VARIABLE), JAVA_VARIABLES.stream())
-                .map(name -> System.getenv().getOrDefault(name, ""));
-        return parse(Stream.concat(inherited, Stream.of(options))).stream().map(JvmOption::name).anyMatch(flag::equals);
+    /** Returns whether a JVM gets an AOT cache, from these options or from Java's own variables. */
+    public static boolean haveAotCache(String options) {
+        Stream<String> inherited = JAVA_VARIABLES.stream().map(name -> System.getenv().getOrDefault(name, ""));
+        List<JvmOption> all = parse(Stream.concat(inherited, Stream.of(options)));
+        return all.stream().anyMatch(option -> option.name().equals("AOTCache"));
     }
 
     private static boolean isReplaced(JvmOption ours, List<JvmOption> chosen) {

@@ -54,21 +54,35 @@ public final class NodeCheck {
         if (files.modules().isEmpty() || !files.reads(JvmOptions.LAUNCHER_VARIABLE)) {
             return Optional.empty();
         }
-        Map<String, String> environment =
-                new NodeJvm(jvm.jdk(), jvm.options() + " -XX:+PrintFlagsFinal -version").environment(program);
-        environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
         try {
-            return unreadFlag(jvm.options(), Command.run(directory, environment, List.of(program.toString())));
+            return unreadFlag(jvm.options(), listFlags(program, jvm, directory));
         } catch (Command.Failed e) {
-            // Without options of its own, the program is to blame, and the run reports that.
-            return jvm.options().isEmpty() ? Optional.empty()
-                    : Optional.of(program.getFileName() + " can't start with " + jvm.options() + ": " + complaint(e));
+            boolean isTheirFault = !jvm.options().isEmpty() && starts(program, new NodeJvm(jvm.jdk(), ""), directory);
+            String refusal = program.getFileName() + " can't start with " + jvm.options() + ": " + complaint(e);
+            return isTheirFault ? Optional.of(refusal) : Optional.empty(); // otherwise the run reports it
         }
+    }
+
+    private static boolean starts(Path program, NodeJvm jvm, Path directory) throws InterruptedException {
+        try {
+            listFlags(program, jvm, directory);
+            return true;
+        } catch (Command.Failed _) {
+            return false;
+        }
+    }
+
+    private static String listFlags(Path program, NodeJvm jvm, Path directory)
+            throws Command.Failed, InterruptedException {
+        NodeJvm listing = new NodeJvm(jvm.jdk(), jvm.options() + " -XX:+PrintFlagsFinal -version");
+        Map<String, String> environment = listing.environment(program);
+        environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
+        return Command.run(directory, environment, List.of(program.toString()));
     }
 
     private static String complaint(Command.Failed failure) {
         return failure.getMessage().lines().filter(line -> !line.contains("Picked up ") && !FLAG.matcher(line).find())
-                .map(String::strip).collect(Collectors.joining(" "));
+                .map(String::strip).collect(Collectors.joining(" ")).replaceFirst("\\.$", "");
     }
 
     /** @param listing the output of {@code -XX:+PrintFlagsFinal} */

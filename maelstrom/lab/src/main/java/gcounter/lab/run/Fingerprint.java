@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -23,6 +24,9 @@ import java.util.zip.ZipFile;
 public final class Fingerprint {
     public static final Fingerprint NONE = new Fingerprint(Map.of());
 
+    /** A user's jar may hold our classes and their records too, beside its own. */
+    private static final Pattern OUR_JAR =
+            Pattern.compile("(?:counter-node|counter-bench|counterd|maelstrom)-app\\.jar");
     /** {@code .mvn/checksum} writes these entries. */
     private static final String SOURCES = "META-INF/sources/";
 
@@ -51,11 +55,14 @@ public final class Fingerprint {
     }
 
     private static String hash(Path file) {
+        if (!OUR_JAR.matcher(file.getFileName().toString()).matches()) {
+            return ProgramFiles.hash(List.of(file));
+        }
         try (ZipFile jar = new ZipFile(file.toFile())) {
             String checksums = jar.stream().map(ZipEntry::getName).filter(name -> name.startsWith(SOURCES))
                     .map(name -> name.substring(SOURCES.length())).sorted().collect(Collectors.joining(" "));
             return checksums.isEmpty() ? ProgramFiles.hash(List.of(file)) : checksums.strip();
-        } catch (IOException _) { // not a jar
+        } catch (IOException _) { // it is gone, or is being built
             return ProgramFiles.hash(List.of(file));
         }
     }

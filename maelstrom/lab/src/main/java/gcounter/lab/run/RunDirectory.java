@@ -86,11 +86,11 @@ public record RunDirectory(Path results, boolean isResumed) {
         return new Conditions(Map.of("machine", run.machine()));
     }
 
-    /** Returns sentences if the stored rounds may have measured other programs. */
+    /** Returns sentences if the stored rounds may have measured other programs. Ask only if there are any. */
     public Optional<String> programChange(Fingerprint programs) {
-        Map<String, String> recorded = earlier().map(Environment::files).orElseGet(programs::hashes);
+        Map<String, String> recorded = earlier().map(Environment::files).orElse(Map.of());
         List<String> changed = programs.changesSince(recorded);
-        if (changed.isEmpty()) {
+        if (!isResumed || changed.isEmpty()) {
             return Optional.empty();
         }
         if (recorded.isEmpty()) {

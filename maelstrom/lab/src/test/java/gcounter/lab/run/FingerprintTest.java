@@ -102,11 +102,11 @@ class FingerprintTest {
 
         assertThat(Fingerprint.NONE.with("", jar("b", "node.1.cksum", "Other.class")).changesSince(recorded)).isEmpty();
         assertThat(Fingerprint.NONE.with("", jar("c", "node.2.cksum", "Node.class")).changesSince(recorded))
-                .containsExactly("node.jar");
+                .containsExactly("counterd-app.jar");
     }
 
     private Path jar(String build, String checksum, String entry) throws IOException {
-        Path jar = write(build + "/node.jar", "");
+        Path jar = write(build + "/counterd-app.jar", "");
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
             out.putNextEntry(new ZipEntry("META-INF/sources/" + checksum));
             out.putNextEntry(new ZipEntry(entry));

@@ -58,6 +58,8 @@ class RunDirectoryTest {
 
     @Test
     void aRecordWithoutFilesProvesNothing() throws IOException {
+        assertThat(run.programChange(programs())).isPresent();
+
         environment("abc", Map.of()).write(Environment.beside(run.results()));
 
         assertThat(run.programChange(programs()).orElseThrow()).contains("no record", "--same-program");

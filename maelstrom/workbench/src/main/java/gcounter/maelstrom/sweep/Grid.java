@@ -118,7 +118,7 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         Path nodesDirectory = Path.of(System.getProperty("java.io.tmpdir"));
         for (Series one : series) {
             Optional<String> reason = NodeCheck.staleJar(one.bin());
-            if (reason.isEmpty() && compares()) {
+            if (reason.isEmpty()) {
                 reason = NodeCheck.uselessOptions(one.bin(), one.variant().jvm(), nodesDirectory);
             }
             if (reason.isPresent()) {

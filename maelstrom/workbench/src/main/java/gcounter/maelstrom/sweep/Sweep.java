@@ -88,10 +88,10 @@ public final class Sweep {
      */
     public void readEarlierTests(boolean isSameProgram) throws ExperimentException, InterruptedException {
         earlier.requireNone(tests.store().run().changes(environment.get()));
-        if (!isSameProgram) {
+        Map<Point, TestFigures> found = earlier.findAll();
+        if (!isSameProgram && !found.isEmpty()) {
             earlier.requireNone(tests.store().run().programChange(programs).stream().toList());
         }
-        Map<Point, TestFigures> found = earlier.findAll();
         if (!grid.isSearch()) { // a search takes them one by one, as it reaches them
             finished.putAll(found);
         }
@@ -112,9 +112,6 @@ public final class Sweep {
         if (!finished.isEmpty()) {
             console.accept(finished.size() + " of " + Math.max(finished.size(), grid.points().size())
                     + " tests have been run before.");
-        }
-        if (!finished.values().stream().allMatch(TestFigures::hasConditions)) {
-            console.accept("They did not record their program, so this sweep can't check that it is still the same.");
         }
         if (grid.compares() && finished.size() < grid.points().size()) {
             warmUp();
