@@ -3,7 +3,6 @@ package gcounter.lab.run;
 import com.google.common.collect.Maps;
 import gcounter.lab.program.Modules;
 import gcounter.lab.program.ProgramFiles;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,24 +10,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * The programs of a run as they were at its start: a hash of each of their files and {@link Modules}. It decides what
- * "the same program" means, during a run and when it is resumed. One of our jars is the same as long as it records the
- * same checksum of its sources, whatever the commit. Immutable.
+ * "the same program" means, during a run and when it is resumed. A jar counts by its classes and resources, so one of
+ * ours stays the same as long as its sources do, whatever the commit. Immutable.
  */
 public final class Fingerprint {
     public static final Fingerprint NONE = new Fingerprint(Map.of());
-
-    /** A user's jar may hold our classes and their records too, beside its own. */
-    private static final Pattern OUR_JAR =
-            Pattern.compile("(?:counter-node|counter-bench|counterd|maelstrom)-app\\.jar");
-    /** {@code .mvn/checksum} writes these entries. */
-    private static final String SOURCES = "META-INF/sources/";
 
     /** By a name that does not depend on the program's directory, because each build of a revision has its own. */
     private final Map<String, Part> parts;
@@ -55,16 +44,7 @@ public final class Fingerprint {
     }
 
     private static String hash(Path file) {
-        if (!OUR_JAR.matcher(file.getFileName().toString()).matches()) {
-            return ProgramFiles.hash(List.of(file));
-        }
-        try (ZipFile jar = new ZipFile(file.toFile())) {
-            String checksums = jar.stream().map(ZipEntry::getName).filter(name -> name.startsWith(SOURCES))
-                    .map(name -> name.substring(SOURCES.length())).sorted().collect(Collectors.joining(" "));
-            return checksums.isEmpty() ? ProgramFiles.hash(List.of(file)) : checksums.strip();
-        } catch (IOException _) { // it is gone, or is being built
-            return ProgramFiles.hash(List.of(file));
-        }
+        return ProgramFiles.hash(List.of(file));
     }
 
     /** Returns the hashes by the names of their files, for the record of a run. */

@@ -97,11 +97,11 @@ class FingerprintTest {
     }
 
     @Test
-    void ourJarIsTheSameAnywhereIfItsSourcesAre() throws IOException {
+    void aJarIsTheSameAnywhereIfItsClassesAre() throws IOException {
         Map<String, String> recorded = Fingerprint.NONE.with("", jar("a", "node.1.cksum", "Node.class")).hashes();
 
-        assertThat(Fingerprint.NONE.with("", jar("b", "node.1.cksum", "Other.class")).changesSince(recorded)).isEmpty();
-        assertThat(Fingerprint.NONE.with("", jar("c", "node.2.cksum", "Node.class")).changesSince(recorded))
+        assertThat(Fingerprint.NONE.with("", jar("b", "node.2.cksum", "Node.class")).changesSince(recorded)).isEmpty();
+        assertThat(Fingerprint.NONE.with("", jar("c", "node.1.cksum", "Other.class")).changesSince(recorded))
                 .containsExactly("counterd-app.jar");
     }
 
