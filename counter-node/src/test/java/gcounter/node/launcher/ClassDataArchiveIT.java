@@ -150,7 +150,7 @@ class ClassDataArchiveIT {
 
     @Test
     @Thorough
-    void anAotCacheHasToBeUsableAndNewerThanTheJar() throws Exception {
+    void anAotCacheHasToBeUsableAndTrainedOnTheJarsSources() throws Exception {
         environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
         assertThat(refusal()).contains("node.aot is missing");
 
@@ -167,11 +167,16 @@ class ClassDataArchiveIT {
         environment.remove("JAVA_TOOL_OPTIONS");
 
         environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot -XX:AOTMode=auto -XX:+UseCompactObjectHeaders");
-        assertThat(refusal()).contains("AOT cache");
+        assertThat(refusal()).contains("Unable to use AOT cache");
 
         environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
         Files.setLastModifiedTime(home.resolve(FILES.get(1)), FileTime.from(Instant.now().plusSeconds(5)));
-        assertThat(refusal()).contains("node.aot is older than");
+        run();
+        Files.writeString(home.resolve("node.aot.sources"), "META-INF/sources/counter-node.1.cksum\n");
+        Files.setLastModifiedTime(home.resolve("node.aot.sources"), FileTime.from(Instant.EPOCH));
+        assertThat(refusal()).contains("node.aot was not trained on the code of");
+        Files.delete(home.resolve("node.aot.sources"));
+        assertThat(refusal()).contains("node.aot was not trained on the code of");
     }
 
     @Test
