@@ -172,13 +172,24 @@ final class RunCommand implements Callable<Integer> {
         OptionRules.requireNone(experiment.uselessOptions());
         BenchReport report = context.answer(context.directory(directory), experiment);
         if (profile == null) {
-            Explanation.hint(report.findings(), Launcher.BENCH, typed).ifPresent(context.err()::println);
+            Explanation.hint(report.findings(), Launcher.BENCH, withoutOut(typed)).ifPresent(context.err()::println);
         }
         OverallVerdict outcome = report.findings().outcome();
         if (bisect) {
             return outcome.bisectStatus();
         }
         return isGate ? outcome.status() : 0;
+    }
+
+    /** A further run needs a directory of its own. */
+    private static List<String> withoutOut(List<String> typed) {
+        List<String> words = new ArrayList<>(typed);
+        words.removeIf(word -> word.startsWith("--out="));
+        int flag = words.indexOf("--out");
+        if (flag >= 0) {
+            words.subList(flag, flag + 2).clear();
+        }
+        return words;
     }
 
     /**
