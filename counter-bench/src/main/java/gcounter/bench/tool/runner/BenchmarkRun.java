@@ -7,6 +7,7 @@ import gcounter.bench.tool.results.Results;
 import gcounter.lab.experiment.Interruption;
 import gcounter.lab.experiment.Rounds;
 import gcounter.lab.experiment.RunProgress;
+import gcounter.lab.program.JvmOptions;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.EnvironmentProbe;
 import gcounter.lab.run.ExperimentException;
@@ -127,6 +128,8 @@ public final class BenchmarkRun {
         Fingerprint all = Files.isRegularFile(Home.code()) ? Fingerprint.NONE.with("", Home.code()) : Fingerprint.NONE;
         for (Trial one : trials) {
             BuiltVariant variant = one.variant();
+            String options = variant.jvm().options();
+            all = all.withOptionFiles(one.isWholeNode() ? JvmOptions.ofANode(options) : options);
             if (one.isWholeNode()) {
                 all = all.with(variant.counter() == null ? "" : variant.name(), one.node().program());
             } else if (variant.counter() != null) {

@@ -135,7 +135,7 @@ public record Experiment(List<String> arguments, List<? extends Options> selecti
     /** Returns a refusal if a JVM rejects a variant's options, or might not use one of them. */
     public Optional<String> uselessOptions() throws IOException, InterruptedException {
         Stream<Trial> inOneJvm = trials().stream().filter(one -> !one.isWholeNode());
-        if (inOneJvm.map(one -> one.variant().jvm().options()).anyMatch(JvmOptions::haveAotCache)) {
+        if (inOneJvm.anyMatch(one -> JvmOptions.have("AOTCache", one.variant().jvm().options()))) {
             return Optional.of("-XX:AOTCache works only with whole nodes, whose launcher checks the cache: use"
                     + " ColdBenchmark, or leave it out");
         }

@@ -31,8 +31,8 @@ public final class Builds {
         this.isNeeded = variants.stream().anyMatch(variant -> !variant.revision().isEmpty());
         this.commits = commits;
         this.console = console;
-        String shared = System.getenv().getOrDefault(JvmOptions.LAUNCHER_VARIABLE, "");
-        boolean hasCache = variants.stream().anyMatch(one -> JvmOptions.haveAotCache(shared + " " + one.options()));
+        boolean hasCache =
+                variants.stream().anyMatch(one -> JvmOptions.have("AOTCache", JvmOptions.ofANode(one.options())));
         OptionRules.require(!(isNeeded && hasCache), "-XX:AOTCache does not work with --rev, because each revision "
                 + "would run the cache's classes: leave it out, also in COUNTER_JAVA_OPTS and Java's own variables");
     }

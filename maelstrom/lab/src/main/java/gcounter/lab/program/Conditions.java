@@ -1,5 +1,6 @@
 package gcounter.lab.program;
 
+import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +85,11 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
         Map<String, String> others = new LinkedHashMap<>(all);
         others.keySet().removeAll(DESCRIPTIVE);
         return new Conditions(others, masked);
+    }
+
+    /** Leaves out the environment variables. */
+    public Conditions withoutVariables() {
+        return new Conditions(Maps.filterKeys(all, name -> !Secrets.isRecorded(name)), masked);
     }
 
     /** Returns the names of the conditions that differ. */

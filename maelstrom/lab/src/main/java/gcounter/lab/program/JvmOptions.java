@@ -62,11 +62,25 @@ public final class JvmOptions {
         return defaults.stream().filter(option -> !isReplaced(JvmOption.parse(option), chosen)).toList();
     }
 
-    /** Returns whether a JVM gets an AOT cache, from these options or from Java's own variables. */
-    public static boolean haveAotCache(String options) {
+    /** Returns a variant's options with those that the node's launcher takes from this process. */
+    public static String ofANode(String options) {
+        return System.getenv().getOrDefault(LAUNCHER_VARIABLE, "") + " " + options;
+    }
+
+    /** Returns whether a JVM gets a flag, from these options or from Java's own variables. */
+    public static boolean have(String flag, String options) {
+        return parse(withInherited(options)).stream().map(JvmOption::name).anyMatch(flag::equals);
+    }
+
+    /** Returns the files from which a JVM reads further options. */
+    public static List<Path> files(String options) {
+        return withInherited(options).flatMap(JvmOptions::words).map(OPTIONS_FILE::matcher).filter(Matcher::matches)
+                .map(file -> Path.of(file.group(1))).filter(Files::isRegularFile).toList();
+    }
+
+    private static Stream<String> withInherited(String options) {
         Stream<String> inherited = JAVA_VARIABLES.stream().map(name -> System.getenv().getOrDefault(name, ""));
-        List<JvmOption> all = parse(Stream.concat(inherited, Stream.of(options)));
-        return all.stream().anyMatch(option -> option.name().equals("AOTCache"));
+        return Stream.concat(inherited, Stream.of(options));
     }
 
     private static boolean isReplaced(JvmOption ours, List<JvmOption> chosen) {

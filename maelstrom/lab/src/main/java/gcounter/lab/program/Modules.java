@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Finds the modules that a script may import: the files of its kind beside it, and in those directories beside it that
@@ -17,32 +18,42 @@ public final class Modules {
     /** The extension of the modules, by the interpreter. */
     private static final Map<String, String> LANGUAGES =
             Map.of("python", "py", "ruby", "rb", "node", "js", "perl", "pm");
+    private static final Set<String> EXTENSIONS = Set.of("py", "rb", "js", "cjs", "mjs", "pl", "pm");
     private static final int PACKAGE_LEVELS = 3;
 
     private Modules() {}
 
-    /** Returns none if the file is not a script. */
-    public static Set<Path> of(Path file) {
-        String script = ProgramFiles.script(file);
-        Set<String> kinds = kinds(file, script.lines().findFirst().orElse(""));
-        if (kinds.isEmpty()) {
-            return Set.of();
-        }
-        Set<String> words = Set.copyOf(List.of(script.split("[^\\w-]+")));
+    static boolean isModule(Path file) {
+        return EXTENSIONS.contains(MoreFiles.getFileExtension(file));
+    }
+
+    /** Returns the files of a script's kind beside it; none if it is not a script. */
+    public static Set<Path> beside(Path script) {
+        return find(script, _ -> true, 0);
+    }
+
+    /** Returns those whose names are words of its code, and the files of its kind in directories with such names. */
+    static Set<Path> namedBy(Path script, String code) {
+        Set<String> words = Set.copyOf(List.of(code.split("[^\\w-]+")));
+        return find(script, file -> words.contains(MoreFiles.getNameWithoutExtension(file.toPath())), PACKAGE_LEVELS);
+    }
+
+    private static Set<Path> find(Path script, Predicate<File> isWanted, int levels) {
+        Set<String> kinds = kinds(script, ProgramFiles.script(script));
         Set<Path> modules = new TreeSet<>();
-        for (File beside : list(file.toAbsolutePath().getParent().toFile())) {
-            collect(beside, words.contains(beside.getName()) ? PACKAGE_LEVELS : 0, kinds, modules);
+        if (!kinds.isEmpty()) {
+            list(script.toAbsolutePath().getParent().toFile()).stream().filter(isWanted)
+                    .forEach(file -> collect(file, levels, kinds, modules));
         }
         return modules;
     }
 
-    /** @param shebang the first line; empty if the file has none, as when a wrapper starts its interpreter */
-    private static Set<String> kinds(Path file, String shebang) {
+    private static Set<String> kinds(Path script, String text) {
         Set<String> kinds = new HashSet<>();
-        String extension = MoreFiles.getFileExtension(file);
-        if (!shebang.isEmpty() || LANGUAGES.containsValue(extension)) {
-            kinds.add(extension);
+        if (!text.isEmpty()) {
+            kinds.add(MoreFiles.getFileExtension(script));
         }
+        String shebang = text.startsWith("#!") ? text.lines().findFirst().orElseThrow() : "";
         LANGUAGES.keySet().stream().filter(shebang::contains).map(LANGUAGES::get).forEach(kinds::add);
         kinds.removeAll(Set.of("", "sh"));
         return kinds;

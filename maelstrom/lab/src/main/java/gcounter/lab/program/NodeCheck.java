@@ -50,15 +50,16 @@ public final class NodeCheck {
      */
     public static Optional<String> uselessOptions(Path program, NodeJvm jvm, Path directory)
             throws InterruptedException {
-        ProgramFiles files = ProgramFiles.of(program);
-        if (files.modules().isEmpty() || !files.reads(JvmOptions.LAUNCHER_VARIABLE)) {
-            return Optional.empty();
+        boolean trainsACache = JvmOptions.have("AOTCacheOutput", JvmOptions.ofANode(jvm.options()));
+        if (trainsACache || !ProgramFiles.of(program).isOurLauncher()) {
+            return Optional.empty(); // a JVM without the node would replace that cache with a useless one
         }
         try {
             return unreadFlag(jvm.options(), listFlags(program, jvm, directory));
         } catch (Command.Failed e) {
             boolean isTheirFault = !jvm.options().isEmpty() && starts(program, new NodeJvm(jvm.jdk(), ""), directory);
-            String refusal = program.getFileName() + " can't start with " + jvm.options() + ": " + complaint(e);
+            String refusal = program.getFileName() + " can't start in " + directory + " with " + jvm.options() + ": "
+                    + complaint(e);
             return isTheirFault ? Optional.of(refusal) : Optional.empty(); // otherwise the run reports it
         }
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,9 +22,10 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * The files of a program: the executable and, for a script, the files that it names, such as
- * {@code "$home/target/node.jar"}, and those that these name in turn. They are looked up in the script's directory,
- * the three above it, and the root. Notes don't count. Immutable.
+ * The files of a program: the executable and, for a script, the files and {@link Modules} that it names, such as
+ * {@code "$home/target/node.jar"}, and those that these name in turn. Paths are looked up in the script's directory,
+ * the three above it, the user's home, the root, and the directories that the script names. Notes don't count.
+ * Immutable.
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
@@ -34,7 +36,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
     private static final Pattern NO_PART = Pattern.compile(
-            "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java");
+            "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java"
+            + "|.*/\\."); // the start of sed's s/.*/
     /** These entries name the commit and the sources, and many edits leave the program unchanged. */
     private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
     /** A path, without the variable that it may begin with. */
@@ -48,12 +51,12 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         return new ProgramFiles(program, script(program), files);
     }
 
-    /** Returns the text of a script or of a library of the shell, and an empty one for any other file. */
+    /** Returns the text of a script or of one of its libraries, and an empty one for any other file. */
     static String script(Path file) {
         try {
             boolean isSmall = Files.isReadable(file) && Files.size(file) <= LARGEST_SCRIPT;
             String text = isSmall ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-            return text.startsWith("#!") || file.toString().endsWith(".sh") ? text : "";
+            return text.startsWith("#!") || file.toString().endsWith(".sh") || Modules.isModule(file) ? text : "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -61,8 +64,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
     private static void addNamed(Set<Path> files, Path script) {
         String code = COMMENT.matcher(script(script)).replaceAll("");
-        List<Path> named = NAME.matcher(code).results().map(match -> match.group(1)).distinct()
-                .filter(name -> !NO_PART.matcher(name).matches()).flatMap(name -> find(script, name).stream()).toList();
+        List<String> names = NAME.matcher(code).results().map(match -> match.group(1)).distinct()
+                .filter(name -> !NO_PART.matcher(name).matches()).toList();
+        List<Path> places = places(script, names);
+        List<Path> named = new ArrayList<>(Modules.namedBy(script, code));
+        names.forEach(name -> find(places, name).ifPresent(named::add));
         for (Path file : named) {
             if (files.add(file)) {
                 addNamed(files, file);
@@ -70,12 +76,29 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         }
     }
 
-    /** Empty files don't count, because those in {@code /proc} seem to be empty, and change all the time. */
-    private static Optional<Path> find(Path script, String name) {
+    /** A script may keep a directory in a variable, or change to it. */
+    private static List<Path> places(Path script, List<String> names) {
         Path directory = script.toAbsolutePath().getParent();
-        Stream<Path> nearby = Stream.iterate(directory, Objects::nonNull, Path::getParent).limit(LEVELS);
-        return Stream.concat(nearby, Stream.of(directory.getRoot())).map(place -> place.resolve(name).normalize())
+        List<Path> usual = Stream.concat(Stream.iterate(directory, Objects::nonNull, Path::getParent).limit(LEVELS),
+                Stream.of(Path.of(System.getProperty("user.home")), directory.getRoot())).toList();
+        Stream<Path> named = names.stream().flatMap(name -> usual.stream().map(place -> place.resolve(name)));
+        return Stream.concat(usual.stream(), named.filter(Files::isDirectory)).toList();
+    }
+
+    /** Empty files don't count, because those in {@code /proc} seem to be empty, and change all the time. */
+    private static Optional<Path> find(List<Path> places, String name) {
+        return places.stream().map(place -> place.resolve(name).normalize())
                 .filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0).findFirst();
+    }
+
+    /** Returns whether a file is code that an interpreter or a JVM may get as its argument. */
+    public static boolean isCode(Path file) {
+        return Files.isRegularFile(file) && (file.toString().endsWith(".jar") || !script(file).isEmpty());
+    }
+
+    /** Returns whether the program is the launcher of our node or of a baseline. */
+    public boolean isOurLauncher() {
+        return !modules().isEmpty() && reads(JvmOptions.LAUNCHER_VARIABLE);
     }
 
     /** Whether the program is a script that reads an environment variable. */

@@ -1,6 +1,7 @@
 package gcounter.lab.run;
 
 import com.google.common.collect.Maps;
+import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.Modules;
 import gcounter.lab.program.ProgramFiles;
 import java.nio.file.Path;
@@ -33,13 +34,20 @@ public final class Fingerprint {
     public Fingerprint with(String side, Path program) {
         Set<Path> named = ProgramFiles.of(program).files();
         Set<Path> all = new TreeSet<>(named);
-        named.forEach(file -> all.addAll(Modules.of(file)));
+        named.forEach(file -> all.addAll(Modules.beside(file)));
         Path directory = program.toAbsolutePath().getParent();
         Map<String, Part> more = new TreeMap<>(parts);
         for (Path file : all) {
             String name = directory.relativize(file) + (side.isEmpty() ? "" : " of " + side);
             more.computeIfAbsent(name, _ -> new Part(file, hash(file), named.contains(file)));
         }
+        return new Fingerprint(more);
+    }
+
+    /** Adds the files from which a JVM with these options reads further ones. */
+    public Fingerprint withOptionFiles(String options) {
+        Map<String, Part> more = new TreeMap<>(parts);
+        JvmOptions.files(options).forEach(file -> more.put(file.toString(), new Part(file, hash(file), true)));
         return new Fingerprint(more);
     }
 
@@ -64,14 +72,15 @@ public final class Fingerprint {
     }
 
     /**
-     * Call it before a round is stored, so that no result pools two programs.
+     * Call it before a round is stored, so that no result pools two programs. A module that the program does not name
+     * ends no run, because it is usually another script, and can't be excused here.
      *
      * @param advice a sentence on how to go on
      * @throws ExperimentException if a file has changed
      */
     public void requireUnchanged(String advice) throws ExperimentException {
         for (Part part : parts.values()) {
-            if (!part.hash.equals(hash(part.file))) {
+            if (part.isNamed && !part.hash.equals(hash(part.file))) {
                 throw new ExperimentException(part.file + " has changed during the run, so further rounds would"
                         + " measure another program. " + advice + " If the node itself writes that file, end its name"
                         + " with .log.");

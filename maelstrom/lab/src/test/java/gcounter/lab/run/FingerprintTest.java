@@ -85,6 +85,35 @@ class FingerprintTest {
         assertThat(Fingerprint.NONE.with("now", node).changesSince(recorded)).containsExactly("logic.py of now");
     }
 
+    @ParameterizedTest
+    @CsvSource({"far/py/node.py, true", "far/py/tuning.json, true", "far/py/util/knobs.py, true",
+        "far/py/plot.py, false", "a/b/c/d/s, false"})
+    void aRunEndsOnlyForWhatAWrapperLeadsTo(String changed, boolean ends) throws IOException {
+        write("far/py/node.py", "import tuning");
+        write("far/py/tuning.py", "from util import knobs\nopen('tuning.json')");
+        for (String name : List.of("far/py/tuning.json", "far/py/util/knobs.py", "far/py/plot.py", "a/b/c/d/s")) {
+            write(name, "first");
+        }
+        Path wrapper = write("a/b/c/d/wrapper",
+                "#!/bin/sh\nTOP=" + directory.resolve("far/py") + "\nsed 's/.*/&/' | python3 \"$TOP/node.py\"");
+        Fingerprint fingerprint = Fingerprint.NONE.with("", wrapper);
+
+        write(changed, "second");
+
+        assertThat(catchThrowable(() -> fingerprint.requireUnchanged("")) != null).isEqualTo(ends);
+    }
+
+    @Test
+    void aFileOfOptionsIsAPartOfTheProgram() throws IOException {
+        Path options = write("options", "-Xss1m");
+        Map<String, String> recorded = Fingerprint.NONE.withOptionFiles("-ea @" + options).hashes();
+
+        write("options", "-Xint");
+
+        assertThat(Fingerprint.NONE.withOptionFiles("-ea @" + options).changesSince(recorded))
+                .containsExactly(options.toString());
+    }
+
     @Test
     void aNewFileCountsOnlyIfTheScriptNamesIt() throws IOException {
         Path node = write("node.py", "#!/usr/bin/python3\nopen('settings.json')");

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.lab.program.Conditions;
+import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.run.ExperimentException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ final class EarlierTests {
     TestFigures find(Point point) throws ExperimentException, InterruptedException {
         TestFigures test = store.figures(point);
         if (test != null && test.hasConditions()) {
-            Conditions then = new Conditions(test.results().conditions()).withoutDescriptions();
+            Conditions then = relevant(new Conditions(test.results().conditions()), point.series());
             requireNone(then.contrast("the stored tests of " + point.label(), now(point.series()), "new ones"));
         }
         return test;
@@ -65,10 +66,16 @@ final class EarlierTests {
         }
     }
 
+    /** The sweep's record has the variables that reach our own nodes. Others, such as MAVEN_OPTS, don't matter. */
+    private static Conditions relevant(Conditions all, Series series) {
+        boolean isOurs = ProgramFiles.of(series.bin()).isOurLauncher();
+        return (isOurs ? all.withoutVariables() : all).withoutDescriptions();
+    }
+
     private Conditions now(Series series) throws InterruptedException {
         Conditions now = conditions.get(series);
         if (now == null) {
-            now = grid.conditions(series).withoutDescriptions();
+            now = relevant(grid.conditions(series), series);
             conditions.put(series, now);
         }
         return now;

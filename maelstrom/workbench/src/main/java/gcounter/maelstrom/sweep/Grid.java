@@ -5,6 +5,7 @@ import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.RevisionPair;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Conditions;
+import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.NodeCheck;
 import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.program.Revision;
@@ -102,13 +103,19 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                 .takeWhile(Objects::nonNull).toList();
     }
 
-    /** Returns the programs that have to stay the same, as they are now. */
+    /** Returns the programs that have to stay the same, with the scripts among their arguments. */
     Fingerprint programs() {
         Fingerprint programs = isUnderJepsen() ? Fingerprint.NONE.with("Maelstrom", maelstrom) : Fingerprint.NONE;
-        boolean areSeveral = series.stream().map(one -> one.name() + one.variant().revision()).distinct().count() > 1;
+        boolean areSeveral = series.stream().map(one -> List.of(one.name(), one.variant().revision()))
+                .distinct().count() > 1;
         for (Series one : series) {
             String side = (one.name() + " " + one.variant().name()).strip();
-            programs = programs.with(areSeveral ? side : "", one.bin());
+            Stream<Path> scripts = one.arguments().stream().filter(word -> word.startsWith("/")).map(Path::of)
+                    .filter(ProgramFiles::isCode);
+            for (Path file : Stream.concat(Stream.of(one.bin()), scripts).toList()) {
+                programs = programs.with(areSeveral ? side : "", file);
+            }
+            programs = programs.withOptionFiles(JvmOptions.ofANode(one.variant().options()));
         }
         return programs;
     }

@@ -18,6 +18,7 @@ import gcounter.lab.run.InheritedVariables;
 import gcounter.lab.stats.StoppingRule;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.services.flags.OptionRules;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +137,12 @@ public final class Sweep {
 
     /** Profiles every series at every rate, to explain the differences. A resumed sweep keeps its graphs. */
     public void explain(Profile profile) throws IOException, InterruptedException {
-        tests.store().createFlameGraphs();
+        try (Closeable _ = tests.store().own().watch(tests.store().run().flameGraphs())) {
+            drawGraphs(profile);
+        }
+    }
+
+    private void drawGraphs(Profile profile) throws IOException, InterruptedException {
         for (double rate : grid.rates()) {
             for (Series series : grid.series()) {
                 Point point = grid.point(series, rate, 0);
@@ -266,9 +272,11 @@ public final class Sweep {
     }
 
     private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {
-        TestFigures figures = tests.measure(point, programs);
-        tests.store().run().store(environment.get(), programs);
-        return figures;
+        try (Closeable _ = tests.store().own().watch(tests.store().test(point))) {
+            TestFigures figures = tests.measure(point, programs);
+            tests.store().run().store(environment.get(), programs);
+            return figures;
+        }
     }
 
     /**

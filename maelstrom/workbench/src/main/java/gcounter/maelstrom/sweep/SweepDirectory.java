@@ -17,11 +17,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,8 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param directory need not exist yet
  */
 public record SweepDirectory(Path directory) {
-    /** Names the directories that the sweep has made, one on each line. A sweep of 2.0.0 or earlier has none. */
-    private static final String OWN_DIRECTORIES = ".own-directories";
     /** The files that a sweep derives from its tests. */
     private static final List<String> REPORTS =
             List.of("sweep.json", "sweep.csv", "table.txt", "report.md", "report.html");
@@ -49,7 +45,7 @@ public record SweepDirectory(Path directory) {
 
     /** @throws OptionRules.InvalidOptionException if a report may have been edited */
     public void requireOwnReports() throws IOException {
-        new ReportLedger(directory).requireReplaceable(reports(), "choose another --name");
+        new ReportLedger(directory).requireReplaceable(reports(), "");
     }
 
     private List<Path> reports() {
@@ -73,7 +69,7 @@ public record SweepDirectory(Path directory) {
     public void store(Grid grid, Duration budget) throws IOException {
         Files.createDirectories(directory);
         if (!Files.exists(gridFile())) {
-            Files.writeString(directory.resolve(OWN_DIRECTORIES), "");
+            own().begin();
         }
         AtomicFile.write(gridFile(), text(grid, budget));
     }
@@ -115,24 +111,15 @@ public record SweepDirectory(Path directory) {
     /** Returns the directory in which a test runs, without the results of an earlier attempt. */
     Path begin(Point point) throws IOException {
         Files.deleteIfExists(latest(point));
-        return create(test(point));
+        return Files.createDirectories(test(point));
     }
 
     Path test(Point point) {
         return directory.resolve(point.id());
     }
 
-    void createFlameGraphs() throws IOException {
-        create(run().flameGraphs());
-    }
-
-    /** Lists a directory before it makes it. One that is there already is listed, or is the user's. */
-    private Path create(Path own) throws IOException {
-        Path list = directory.resolve(OWN_DIRECTORIES);
-        if (Files.exists(list) && !Files.exists(own)) {
-            Files.writeString(list, own.getFileName() + "\n", StandardOpenOption.APPEND);
-        }
-        return Files.createDirectories(own);
+    OwnEntries own() {
+        return new OwnEntries(directory);
     }
 
     /** Returns the link that a test leaves to its results. */
@@ -170,21 +157,16 @@ public record SweepDirectory(Path directory) {
      * @throws OptionRules.InvalidOptionException if it has no such list, or if a report may have been edited
      */
     public void clear() throws IOException {
-        Path list = directory.resolve(OWN_DIRECTORIES);
-        if (!Files.exists(list)) {
+        if (!own().exists()) {
             OptionRules.require(!hasTests(), "'" + directory + "' has no list of the sweep's own files, so they may be "
                     + "yours: remove it yourself, or choose another --name");
             return;
         }
         requireOwnReports();
         Files.deleteIfExists(gridFile());
-        List<String> own = Files.readAllLines(list);
-        try (Stream<Path> files = Files.list(directory)) {
-            delete(files.filter(file -> own.contains(file.getFileName().toString())).toList());
-        }
+        own().delete();
         delete(reports());
         delete(List.of(Environment.beside(run().results()), directory.resolve(ReportLedger.FILE)));
-        Files.writeString(list, "");
     }
 
     /** Returns whether a new sweep could take something here for its own. */
@@ -196,7 +178,7 @@ public record SweepDirectory(Path directory) {
     /** Removes a sweep that was refused before its first test, so that its name is free again. */
     void abandon() throws IOException {
         Files.deleteIfExists(gridFile());
-        if (List.of(directory.toFile().list()).equals(List.of(OWN_DIRECTORIES))) { // otherwise the user has files in it
+        if (List.of(directory.toFile().list()).equals(List.of(OwnEntries.FILE))) { // otherwise the user has files in it
             delete(List.of(directory));
         }
     }

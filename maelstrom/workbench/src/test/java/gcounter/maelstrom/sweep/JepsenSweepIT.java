@@ -243,6 +243,18 @@ class JepsenSweepIT {
     }
 
     @Test
+    void againDeletesItsTestsAndKeepsTheUsersNotes() throws IOException {
+        assertThat(sweep("--repeat", "3")).isZero();
+        Path notes = Files.writeString(sweep.resolve("002-ours-20-2/notes.md"), "Mine");
+
+        assertThat(sweep("--again")).as(out.toString()).isZero();
+
+        assertThat(notes.getParent().toFile().list()).containsExactly("notes.md");
+        assertThat(sweep.resolve("003-ours-20-3")).doesNotExist();
+        assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(2);
+    }
+
+    @Test
     void keepsAnEditedReport() throws IOException {
         assertThat(sweep()).isZero();
         Files.writeString(sweep.resolve("sweep.csv"), "My column");

@@ -7,6 +7,7 @@ import gcounter.lab.experiment.Variant;
 import gcounter.lab.run.ExperimentException;
 import gcounter.lab.run.ReportLedger;
 import gcounter.maelstrom.check.Verdict;
+import java.io.Closeable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,21 +122,27 @@ class SweepDirectoryTest {
     @Test
     void clearsOnlyWhatItsRecordsList() throws Exception {
         Grid grid = grid(1);
-        List<String> users = List.of("2027-01-06", "009-one-1-node-0-ms-latency-1-1", "flame-graphs");
+        Point first = grid.points().get(0);
+        Point second = grid.points().get(1);
         store.store(grid, null);
-        for (String name : users) {
-            Files.createDirectories(store.directory().resolve(name));
+        for (Point point : List.of(first, second)) {
+            try (Closeable _ = store.own().watch(store.test(point))) {
+                finish(point, "true", 1, 4);
+            }
         }
-        finish(grid.points().get(0), "true", 1, 4);
-        store.begin(grid.points().get(1));
-        store.createFlameGraphs();
         store.replaceReports(Map.of(store.directory().resolve("report.md"), "1.20×"));
         store.replaceReports(Map.of(store.directory().resolve("report.md"), "1.30×"));
+        List<String> users = List.of("2027-01-06", "009-one-1-node-0-ms-latency-1-1", "flame-graphs", first.id());
+        for (String name : users) {
+            Files.createFile(Files.createDirectories(store.directory().resolve(name)).resolve("notes.md"));
+        }
 
         store.clear();
 
         assertThat(store.directory().toFile().list((_, name) -> !name.startsWith(".")))
                 .containsExactlyInAnyOrderElementsOf(users);
+        assertThat(users).allSatisfy(name ->
+                assertThat(store.directory().resolve(name).toFile().list()).containsExactly("notes.md"));
     }
 
     @Test
