@@ -154,7 +154,7 @@ class ClassDataArchiveIT {
         environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCache=node.aot");
         assertThat(refusal()).contains("node.aot is missing");
 
-        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTCacheOutput=node.aot");
+        environment.put("COUNTER_JAVA_OPTS", "-XX:AOTMode=record -XX:AOTCacheOutput=node.aot");
         Process training = start();
         training.getOutputStream().close();
         assertThat(Await.exit(training)).isZero();
@@ -176,7 +176,7 @@ class ClassDataArchiveIT {
         Files.setLastModifiedTime(home.resolve("node.aot.sources"), FileTime.from(Instant.EPOCH));
         assertThat(refusal()).contains("node.aot was not trained on the code of");
         Files.delete(home.resolve("node.aot.sources"));
-        assertThat(refusal()).contains("node.aot was not trained on the code of");
+        assertThat(refusal()).contains("node.aot.sources from its training");
     }
 
     @Test
