@@ -1,15 +1,15 @@
 package gcounter.maelstrom.sweep;
 
-import com.google.common.collect.Sets;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The list of what a sweep has put into the directories of its tests and flame graphs, where the user may keep notes
@@ -30,37 +30,47 @@ record OwnEntries(Path sweep) {
         Files.writeString(list(), "");
     }
 
-    /** Lists what appears in a directory of the sweep until the result is closed. */
-    Closeable watch(Path directory) {
-        Set<String> before = names(directory);
+    /**
+     * Lists what appears below a directory of the sweep until the result is closed, and the directory if it is new.
+     *
+     * @param mayBeOwn takes the name of an entry of that directory
+     */
+    Closeable watch(Path directory, Predicate<String> mayBeOwn) throws IOException {
+        Set<Path> before = Set.copyOf(below(directory));
         return () -> {
-            List<String> added = Sets.difference(names(directory), before).stream()
-                    .map(name -> directory.getFileName() + "/" + name).toList();
+            List<String> added = below(directory).stream().filter(file -> !before.contains(file))
+                    .filter(file -> file.equals(directory)
+                            || mayBeOwn.test(directory.relativize(file).getName(0).toString()))
+                    .map(file -> sweep.relativize(file).toString()).toList();
             if (exists()) {
                 Files.write(list(), added, StandardOpenOption.APPEND);
             }
         };
     }
 
-    private static Set<String> names(Path directory) {
-        String[] names = directory.toFile().list();
-        return names == null ? Set.of() : Set.of(names);
-    }
-
-    /** Deletes the entries, and the directories that they leave empty. */
+    /** Deletes the listed files, and the listed directories that they leave empty. */
     void delete() throws IOException {
         Set<String> listed = Set.copyOf(Files.readAllLines(list()));
-        for (String directory : names(sweep)) {
-            Path parent = sweep.resolve(directory);
-            List<Path> own = names(parent).stream().filter(name -> listed.contains(directory + "/" + name))
-                    .map(parent::resolve).toList();
-            for (Path entry : own) {
-                MoreFiles.deleteRecursively(entry, RecursiveDeleteOption.ALLOW_INSECURE);
-            }
-            if (!own.isEmpty() && names(parent).isEmpty()) {
-                Files.delete(parent);
+        Path top = sweep.toRealPath();
+        for (Path file : below(top).reversed()) {
+            if (listed.contains(top.relativize(file).toString())) {
+                try {
+                    Files.delete(file);
+                } catch (DirectoryNotEmptyException _) {
+                    // It has files of the user.
+                }
             }
         }
         begin();
+    }
+
+    /** Returns the directory and all below it, each parent first. It follows no link. */
+    private static List<Path> below(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.toList();
+        }
     }
 }

@@ -137,7 +137,7 @@ public final class Sweep {
 
     /** Profiles every series at every rate, to explain the differences. A resumed sweep keeps its graphs. */
     public void explain(Profile profile) throws IOException, InterruptedException {
-        try (Closeable _ = tests.store().own().watch(tests.store().run().flameGraphs())) {
+        try (Closeable _ = tests.store().watchFlameGraphs()) {
             drawGraphs(profile);
         }
     }
@@ -272,7 +272,7 @@ public final class Sweep {
     }
 
     private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {
-        try (Closeable _ = tests.store().own().watch(tests.store().test(point))) {
+        try (Closeable _ = tests.store().watch(point)) {
             TestFigures figures = tests.measure(point, programs);
             tests.store().run().store(environment.get(), programs);
             return figures;

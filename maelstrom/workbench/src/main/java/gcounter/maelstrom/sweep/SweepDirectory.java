@@ -13,6 +13,7 @@ import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.store.NotATestException;
 import gcounter.maelstrom.store.StoredResults;
 import gcounter.services.flags.OptionRules;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,6 +37,8 @@ public record SweepDirectory(Path directory) {
     /** The files that a sweep derives from its tests. */
     private static final List<String> REPORTS =
             List.of("sweep.json", "sweep.csv", "table.txt", "report.md", "report.html");
+    /** What a test leaves in its directory. */
+    private static final Set<String> OF_A_TEST = Set.of("store", "results.json", "output.txt", "node.sh");
     /** The largest files of a test: ours, and then those of Jepsen's Maelstrom. */
     private static final List<String> HISTORIES = List.of("history.jsonl", "history.edn", "history.txt", "net-journal");
 
@@ -118,7 +122,16 @@ public record SweepDirectory(Path directory) {
         return directory.resolve(point.id());
     }
 
-    OwnEntries own() {
+    /** Lists the files of a test as the sweep's own, when the result is closed. */
+    Closeable watch(Point point) throws IOException {
+        return own().watch(test(point), OF_A_TEST::contains);
+    }
+
+    Closeable watchFlameGraphs() throws IOException {
+        return own().watch(run().flameGraphs(), name -> name.endsWith(".html"));
+    }
+
+    private OwnEntries own() {
         return new OwnEntries(directory);
     }
 

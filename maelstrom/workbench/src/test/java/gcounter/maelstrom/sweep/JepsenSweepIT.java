@@ -249,8 +249,8 @@ class JepsenSweepIT {
 
         assertThat(sweep("--again")).as(out.toString()).isZero();
 
-        assertThat(notes.getParent().toFile().list()).containsExactly("notes.md");
-        assertThat(sweep.resolve("003-ours-20-3")).doesNotExist();
+        assertThat(notes.getParent().toFile().list()).contains("notes.md")
+                .doesNotContain("store", "results.json", "output.txt");
         assertThat(Files.readAllLines(sweep.resolve("sweep.csv"))).hasSize(2);
     }
 

@@ -11,9 +11,11 @@ import java.io.Closeable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,23 +128,29 @@ class SweepDirectoryTest {
         Point second = grid.points().get(1);
         store.store(grid, null);
         for (Point point : List.of(first, second)) {
-            try (Closeable _ = store.own().watch(store.test(point))) {
+            try (Closeable _ = store.watch(point)) {
                 finish(point, "true", 1, 4);
+                if (point.equals(first)) {
+                    Files.createFile(store.test(first).resolve("during.md"));
+                }
             }
         }
         store.replaceReports(Map.of(store.directory().resolve("report.md"), "1.20×"));
         store.replaceReports(Map.of(store.directory().resolve("report.md"), "1.30×"));
-        List<String> users = List.of("2027-01-06", "009-one-1-node-0-ms-latency-1-1", "flame-graphs", first.id());
+        List<String> users = List.of("2027-01-06", "009-one-1-node-0-ms-latency-1-1", "flame-graphs",
+                first.id() + "/store/latest");
+        List<Path> kept = new ArrayList<>(List.of(store.test(first).resolve("during.md")));
         for (String name : users) {
-            Files.createFile(Files.createDirectories(store.directory().resolve(name)).resolve("notes.md"));
+            kept.add(Files.createFile(Files.createDirectories(store.directory().resolve(name)).resolve("notes.md")));
         }
 
         store.clear();
 
-        assertThat(store.directory().toFile().list((_, name) -> !name.startsWith(".")))
-                .containsExactlyInAnyOrderElementsOf(users);
-        assertThat(users).allSatisfy(name ->
-                assertThat(store.directory().resolve(name).toFile().list()).containsExactly("notes.md"));
+        try (Stream<Path> files = Files.walk(store.directory())) {
+            assertThat(files.filter(Files::isRegularFile).filter(file -> !file.endsWith(OwnEntries.FILE)))
+                    .containsExactlyInAnyOrderElementsOf(kept);
+        }
+        assertThat(store.test(second)).doesNotExist();
     }
 
     @Test
