@@ -18,6 +18,7 @@ public final class JvmOptions {
     /** The variables that {@code java} reads by itself. */
     public static final List<String> JAVA_VARIABLES = List.of(TOOL_VARIABLE, "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     private static final Pattern OPTIONS_FILE = Pattern.compile("(?:@|-XX:VMOptionsFile=)(.+)");
+    private static final Pattern READ_FILE = Pattern.compile("(?:@|-XX:VMOptionsFile=|-XX:AOTCache=)(.+)");
 
     private JvmOptions() {
     }
@@ -72,9 +73,9 @@ public final class JvmOptions {
         return parse(withInherited(options)).stream().map(JvmOption::name).anyMatch(flag::equals);
     }
 
-    /** Returns the files from which a JVM reads further options. */
+    /** Returns the files from which a JVM reads further options, and its AOT cache. */
     public static List<Path> files(String options) {
-        return withInherited(options).flatMap(JvmOptions::words).map(OPTIONS_FILE::matcher).filter(Matcher::matches)
+        return withInherited(options).flatMap(JvmOptions::words).map(READ_FILE::matcher).filter(Matcher::matches)
                 .map(file -> Path.of(file.group(1))).filter(Files::isRegularFile).toList();
     }
 

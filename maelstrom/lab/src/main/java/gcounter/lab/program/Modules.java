@@ -29,26 +29,34 @@ public final class Modules {
 
     /** Returns the files of a script's kind beside it; none if it is not a script. */
     public static Set<Path> beside(Path script) {
-        return find(script, _ -> true, 0);
+        return find(kinds(script), List.of(script.toAbsolutePath().getParent()), _ -> true, 0);
     }
 
-    /** Returns those whose names are words of its code, and the files of its kind in directories with such names. */
-    static Set<Path> namedBy(Path script, String code) {
-        Set<String> words = Set.copyOf(List.of(code.split("[^\\w-]+")));
-        return find(script, file -> words.contains(MoreFiles.getNameWithoutExtension(file.toPath())), PACKAGE_LEVELS);
+    /**
+     * Returns the modules whose names are among the words of a script, and those in directories with such names.
+     *
+     * @param roots the directories to search
+     */
+    static Set<Path> named(Path script, Set<String> words, List<Path> roots) {
+        Set<String> kinds = kinds(script);
+        if (words.contains("-m") && words.stream().anyMatch(word -> word.startsWith("python"))) {
+            kinds.add("py");
+        }
+        Predicate<File> isNamed = file -> words.contains(MoreFiles.getNameWithoutExtension(file.toPath()));
+        return find(kinds, roots, isNamed, PACKAGE_LEVELS);
     }
 
-    private static Set<Path> find(Path script, Predicate<File> isWanted, int levels) {
-        Set<String> kinds = kinds(script, ProgramFiles.script(script));
+    private static Set<Path> find(Set<String> kinds, List<Path> roots, Predicate<File> isWanted, int levels) {
         Set<Path> modules = new TreeSet<>();
         if (!kinds.isEmpty()) {
-            list(script.toAbsolutePath().getParent().toFile()).stream().filter(isWanted)
+            roots.stream().flatMap(root -> list(root.toFile()).stream()).filter(isWanted)
                     .forEach(file -> collect(file, levels, kinds, modules));
         }
         return modules;
     }
 
-    private static Set<String> kinds(Path script, String text) {
+    private static Set<String> kinds(Path script) {
+        String text = ProgramFiles.script(script);
         Set<String> kinds = new HashSet<>();
         if (!text.isEmpty()) {
             kinds.add(MoreFiles.getFileExtension(script));

@@ -33,7 +33,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int LARGEST_SCRIPT = 1 << 16;
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
-    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
+    /** Comments and docstrings that begin their line. */
+    private static final Pattern COMMENT =
+            Pattern.compile("(?m)^[ \\t]*(?:(?:#|//).*|(?s:/\\*[*\\s].*?\\*/|\"\"\".*?\"\"\"))");
+    /** A relative import leaves out the extension. */
+    private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
     private static final Pattern NO_PART = Pattern.compile(
             "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java"
@@ -47,7 +51,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** @param program an existing file */
     public static ProgramFiles of(Path program) {
         Set<Path> files = new TreeSet<>(Set.of(program.toAbsolutePath()));
-        addNamed(files, program);
+        addNamed(files, program, List.of());
         return new ProgramFiles(program, script(program), files);
     }
 
@@ -62,27 +66,43 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         }
     }
 
-    private static void addNamed(Set<Path> files, Path script) {
+    /** @param inherited the directories in which the scripts that have led here look for modules */
+    private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
         String code = COMMENT.matcher(script(script)).replaceAll("");
+        Set<String> words = Set.copyOf(List.of(code.split("[^\\w-]+")));
         List<String> names = NAME.matcher(code).results().map(match -> match.group(1)).distinct()
-                .filter(name -> !NO_PART.matcher(name).matches()).toList();
-        List<Path> places = places(script, names);
-        List<Path> named = new ArrayList<>(Modules.namedBy(script, code));
+                .filter(name -> !NO_PART.matcher(name).matches()).flatMap(ProgramFiles::spellings).toList();
+        Path directory = script.toAbsolutePath().getParent();
+        List<Path> usual = usualPlaces(directory);
+
+        // A script may keep a directory in a variable, or change to it.
+        List<Path> paths = directories(usual, names);
+        List<Path> beside = directories(List.of(directory), words);
+        List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
+        List<Path> roots = Stream.of(List.of(directory), paths, inherited).flatMap(List::stream).distinct().toList();
+
+        List<Path> named = new ArrayList<>(Modules.named(script, words, roots));
         names.forEach(name -> find(places, name).ifPresent(named::add));
         for (Path file : named) {
             if (files.add(file)) {
-                addNamed(files, file);
+                addNamed(files, file, roots);
             }
         }
     }
 
-    /** A script may keep a directory in a variable, or change to it. */
-    private static List<Path> places(Path script, List<String> names) {
-        Path directory = script.toAbsolutePath().getParent();
-        List<Path> usual = Stream.concat(Stream.iterate(directory, Objects::nonNull, Path::getParent).limit(LEVELS),
-                Stream.of(Path.of(System.getProperty("user.home")), directory.getRoot())).toList();
-        Stream<Path> named = names.stream().flatMap(name -> usual.stream().map(place -> place.resolve(name)));
-        return Stream.concat(usual.stream(), named.filter(Files::isDirectory)).toList();
+    private static Stream<String> spellings(String name) {
+        return Stream.concat(Stream.of(name), name.startsWith(".") ? IMPLIED.stream().map(name::concat) : Stream.of());
+    }
+
+    private static List<Path> usualPlaces(Path directory) {
+        Stream<Path> nearby = Stream.iterate(directory, Objects::nonNull, Path::getParent).limit(LEVELS);
+        return Stream.concat(nearby, Stream.of(Path.of(System.getProperty("user.home")), directory.getRoot())).toList();
+    }
+
+    /** Takes each name in the first place that has it. */
+    private static List<Path> directories(List<Path> places, Collection<String> names) {
+        return names.stream().sorted().flatMap(name -> places.stream().map(place -> place.resolve(name).normalize())
+                .filter(Files::isDirectory).limit(1)).toList();
     }
 
     /** Empty files don't count, because those in {@code /proc} seem to be empty, and change all the time. */

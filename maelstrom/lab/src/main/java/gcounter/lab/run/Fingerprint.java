@@ -44,7 +44,7 @@ public final class Fingerprint {
         return new Fingerprint(more);
     }
 
-    /** Adds the files from which a JVM with these options reads further ones. */
+    /** Adds the files that the options of a JVM name. */
     public Fingerprint withOptionFiles(String options) {
         Map<String, Part> more = new TreeMap<>(parts);
         JvmOptions.files(options).forEach(file -> more.put(file.toString(), new Part(file, hash(file), true)));

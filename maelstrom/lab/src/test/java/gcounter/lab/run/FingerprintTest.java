@@ -103,6 +103,32 @@ class FingerprintTest {
         assertThat(catchThrowable(() -> fingerprint.requireUnchanged("")) != null).isEqualTo(ends);
     }
 
+    /** In each layout, {@code start} leads to the last file. It names {@code plot} only in a comment. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            start        | #!/bin/sh;cd sub && exec python3 node.py            | sub/node.py
+            start        | #!/bin/sh;cd ./pm && exec python3 -m counter        | pm/counter/__main__.py
+            bin/start.js | // see plot.js;/* plot */;require("../lib/main")    | lib/main.js
+            start.js     | require("./config")                                 | config.json
+            bin/start    | #!/usr/bin/ruby;require_relative "../lib/counter"   | lib/counter.rb
+            start.py     | \"""A node;for plot\""";from app import main          | common/knobs.py
+            """)
+    void followsTheUsualLayouts(String start, String lines, String reached) throws IOException {
+        Path program = write(start, lines.replace(';', '\n'));
+        write("app/main.py", "from common import knobs");
+        write(reached, "first");
+        List<Path> plots = List.of(write("bin/plot.js", "first"), write("plot.py", "first"));
+        Fingerprint fingerprint = Fingerprint.NONE.with("", program);
+
+        for (Path plot : plots) {
+            Files.writeString(plot, "second");
+        }
+        fingerprint.requireUnchanged("");
+        Path changed = write(reached, "second");
+
+        assertThat(catchThrowable(() -> fingerprint.requireUnchanged(""))).hasMessageStartingWith(changed + " has");
+    }
+
     @Test
     void aFileOfOptionsIsAPartOfTheProgram() throws IOException {
         Path options = write("options", "-Xss1m");
