@@ -12,7 +12,8 @@ import java.util.function.Predicate;
 
 /**
  * Finds the modules that a script may import: the files of its kind beside it, and in those directories beside it that
- * it names. A script of the shell has none, because it names each of its libraries by a path. Stateless.
+ * it names. A script of the shell names its libraries by their paths, so it has modules only if it runs
+ * {@code python -m}. Stateless.
  */
 public final class Modules {
     /** The extension of the modules, by the interpreter. */

@@ -3,6 +3,7 @@ package gcounter.maelstrom.sweep;
 import gcounter.lab.comparison.Axis;
 import gcounter.lab.experiment.Builds;
 import gcounter.lab.experiment.RevisionPair;
+import gcounter.lab.experiment.Variant;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.JvmOptions;
@@ -122,11 +123,14 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
 
     /** Returns a refusal if a series would not run what it names. The grid must be built. */
     public Optional<String> refusal() throws InterruptedException {
+        record Launch(Path bin, Variant variant) {}
+
         Path nodesDirectory = Path.of(System.getProperty("java.io.tmpdir"));
-        for (Series one : series) {
-            Optional<String> reason = NodeCheck.staleJar(one.bin());
+        List<Launch> launches = series.stream().map(one -> new Launch(one.bin(), one.variant())).distinct().toList();
+        for (Launch launch : launches) {
+            Optional<String> reason = NodeCheck.staleJar(launch.bin());
             if (reason.isEmpty()) {
-                reason = NodeCheck.uselessOptions(one.bin(), one.variant().jvm(), nodesDirectory);
+                reason = NodeCheck.uselessOptions(launch.bin(), launch.variant().jvm(), nodesDirectory);
             }
             if (reason.isPresent()) {
                 return reason;
