@@ -110,6 +110,14 @@ class BuildIT {
         assertThat(result.output().startsWith("test: building")).as(result.output()).isEqualTo(builds);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Lane.java, 1", "Lane.java.orig, 0", "Lane.java.rej, 0"})
+    void besideJavaSourcesOnlyJavaSourcesCount(String name, int status) throws Exception {
+        String add = "mkdir counter-node/src/main/java && touch counter-node/src/main/java/" + name;
+
+        assertThat(shell(add + " && sh .mvn/checksum check counter-node").status()).isEqualTo(status);
+    }
+
     @Test
     void anOldMavenGetsOneLine() throws Exception {
         String maven = "echo '[ERROR] Rule 1 failed:'; echo '[ERROR] Building needs Maven 3.10.'; echo Help; exit 1";
