@@ -24,8 +24,8 @@ import java.util.zip.ZipFile;
 /**
  * The files of a program: the executable and, for a script, the files and {@link Modules} that it names, such as
  * {@code "$home/target/node.jar"}, and those that these name in turn. Paths are looked up in the script's directory,
- * the three above it, the user's home, the root, and the directories that the script names. Notes don't count.
- * Immutable.
+ * the three above it, the user's home, the root, and the directories that the script names. Notes and the script's
+ * output don't count. Immutable.
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
@@ -36,6 +36,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** Comments and docstrings that begin their line. */
     private static final Pattern COMMENT =
             Pattern.compile("(?m)^[ \\t]*(?:(?:#|//).*|(?s:/\\*[*\\s].*?\\*/|\"\"\".*?\"\"\"))");
+    /** What a script writes: the target of a redirection or of tee, and a file that it opens to write or append. */
+    private static final Pattern OUTPUT = Pattern.compile(String.join("|",
+            "(?:(?<![=-])>|\\btee(?: -a)? ) *(?:\\$\\([^)]*\\)|[^\\s;|&(])++",
+            "\\bopen\\((?:[\\w.]+\\([^)]*\\)|[^,)])++, *(?:mode *= *)?[\"'][wa][bt]?[\"']",
+            "\\b(?:(?:write|append)File(?:Sync)?|createWriteStream)\\((?:[\\w.]+\\([^)]*\\)|[^,)])++"));
     /** A relative import leaves out the extension. */
     private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
@@ -70,7 +75,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
         String code = COMMENT.matcher(script(script)).replaceAll("");
         Set<String> words = Set.copyOf(List.of(code.split("[^\\w-]+")));
-        List<String> names = NAME.matcher(code).results().map(match -> match.group(1)).distinct()
+        String inputs = OUTPUT.matcher(code).replaceAll(" ");
+        List<String> names = NAME.matcher(inputs).results().map(match -> match.group(1)).distinct()
                 .filter(name -> !NO_PART.matcher(name).matches()).flatMap(ProgramFiles::spellings).toList();
         Path directory = script.toAbsolutePath().getParent();
         List<Path> usual = usualPlaces(directory);

@@ -129,6 +129,22 @@ class FingerprintTest {
         assertThat(catchThrowable(() -> fingerprint.requireUnchanged(""))).hasMessageStartingWith(changed + " has");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
+            start    % ./node 2>>stats.txt <settings.json
+            start    % ./node <settings.json 2> "$(dirname "$0")/stats.txt"
+            start    % cat settings.json | tee -a "$here/stats.txt"
+            start.py % load(open("settings.json"), open(os.path.join(HERE, 'stats.txt'), mode='a'))
+            start.js % fs.appendFileSync(path.join(__dirname, "stats.txt"), () => read("settings.json"))
+            """)
+    void whatAScriptWritesIsNoPartOfIt(String name, String line) throws IOException {
+        Path program = write(name, "#!/bin/sh\n" + line);
+        write("stats.txt", "first");
+        write("settings.json", "first");
+
+        assertThat(Fingerprint.NONE.with("", program).hashes()).containsOnlyKeys(name, "settings.json");
+    }
+
     @Test
     void aFileOfOptionsIsAPartOfTheProgram() throws IOException {
         Path options = write("options", "-Xss1m");
