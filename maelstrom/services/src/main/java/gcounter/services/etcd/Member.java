@@ -66,6 +66,7 @@ final class Member {
     /** How long the last call took, and whether it got an answer. */
     private long callNanos;
     private boolean wasAnswered = true;
+    private long renewalFailedAt = Long.MIN_VALUE;
     private boolean isProbing;
     private long probedAt;
     /** Whether the latest probe measures a round trip, and not a handshake or a login. */
@@ -96,9 +97,20 @@ final class Member {
                 callNanos = clock.getAsLong() - sentAt;
                 wasAnswered = result.answer() != null;
                 learn(result, health);
+            } else {
+                onRenewal(result);
             }
             to.accept(result);
         });
+    }
+
+    /** A member that still commits may be unable to forward a renewal to the leader. */
+    @Safeguard("a failed renewal goes to another member")
+    private void onRenewal(EtcdResult<?> result) {
+        if (result.blamesTheMember()) {
+            health = Health.FAILS;
+            renewalFailedAt = clock.getAsLong();
+        }
     }
 
     private <A> EtcdResult<A> checkRevision(EtcdResult<A> result, Seen seen) {
@@ -230,6 +242,11 @@ final class Member {
     /** Returns the start of a command line that reaches this member as the client does. */
     String etcdctl() {
         return etcdctl;
+    }
+
+    /** Returns when the renewal of a lease has last failed here; the earliest time if none has. */
+    long renewalFailedAt() {
+        return renewalFailedAt;
     }
 
     boolean isProbing() {

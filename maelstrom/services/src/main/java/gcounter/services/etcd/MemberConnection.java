@@ -53,8 +53,8 @@ final class MemberConnection {
     }
 
     /**
-     * Whether a call shows how the member serves. A renewal of a lease does not: etcd answers it without its disk, and
-     * even while it holds all other calls back for their token.
+     * Whether an answer shows that the member serves. The renewal of a lease does not: etcd answers it without its
+     * disk, and even while it holds all other calls back for their token.
      */
     static boolean showsHealth(MethodDescriptor<?, ?> method) {
         return !method.equals(LeaseGrpc.getLeaseKeepAliveMethod());
