@@ -35,7 +35,10 @@ public final class Term {
     /** The lease's time to live. A shorter one would lapse when etcd's leader pauses briefly. */
     static final Duration LENGTH = Duration.ofSeconds(30);
 
-    /** The least time between two terms. It is longer than an add waits. */
+    /**
+     * How long the process has to run without a pause between two terms. That is longer than an add waits, and enough
+     * to accept the connections that have waited meanwhile.
+     */
     private static final Duration QUARANTINE = Duration.ofSeconds(5);
     /** A longer time without a {@link #tick} is a break. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -49,7 +52,7 @@ public final class Term {
     private Instant startedAt;
     private Instant ranAt;
     private long lease = KeyLeases.NONE;
-    private long lapsedAt;
+    private long quarantinedAt;
     private boolean isCalling;
     private int terms = 1;
     private volatile int number = terms;
@@ -97,7 +100,7 @@ public final class Term {
             renew();
         } else if (isFirstLeaseLate()) {
             lapse("Etcd has granted this node no lease within 30 s of its start.");
-        } else if (number != LAPSED || clock.getAsLong() - lapsedAt >= QUARANTINE.toNanos()) {
+        } else if (!isInQuarantine()) {
             requestLease();
         }
     }
@@ -107,8 +110,19 @@ public final class Term {
         Instant now = calendar.instant();
         if (isKept() && Duration.between(ranAt, now).compareTo(PAUSE) > 0) {
             noteBreak(clock.getAsLong());
+            restartQuarantine();
         }
         ranAt = now;
+    }
+
+    /** Between two terms, the process has no lease whose expiry would show a pause. */
+    @Safeguard("a pause between two terms starts the quarantine again")
+    private void restartQuarantine() {
+        quarantinedAt = clock.getAsLong();
+    }
+
+    private boolean isInQuarantine() {
+        return number == LAPSED && clock.getAsLong() - quarantinedAt < QUARANTINE.toNanos();
     }
 
     @Safeguard("no keys go to a restored store unnoticed")
@@ -142,7 +156,8 @@ public final class Term {
     /** @param grant null if the call has failed */
     private void onGrant(LeaseGrantResponse grant) {
         isCalling = false;
-        if (grant != null && !isFirstLeaseLate()) {
+        noticePause(); // the request may have waited in this process, and then its lease is new
+        if (grant != null && !isFirstLeaseLate() && !isInQuarantine()) {
             lease = grant.getID();
             number = terms;
         }
@@ -157,8 +172,8 @@ public final class Term {
         number = LAPSED;
         terms++;
         lease = KeyLeases.NONE;
-        lapsedAt = clock.getAsLong();
-        onBreak.accept(lapsedAt);
+        quarantinedAt = clock.getAsLong();
+        onBreak.accept(quarantinedAt);
         log.accept("etcd term", why + " It refuses adds with keys for 5 s and until it has a lease, and then closes "
                 + "each older connection that brings one.");
     }

@@ -16,8 +16,10 @@ class TermTest {
     private final FaultyEtcd etcd = new FaultyEtcd(new EtcdModel(time), time, new Random(1), 0);
     private final List<String> events = new ArrayList<>();
     private final List<Long> breaks = new ArrayList<>();
+    /** The milliseconds that only the calendar has seen. */
+    private long slept;
     private final Term term = new Term(etcd, breaks::add, time::nanos,
-            () -> Instant.ofEpochMilli(time.now()), (kind, sentence) -> events.add(kind));
+            () -> Instant.ofEpochMilli(time.now() + slept), (kind, sentence) -> events.add(kind));
 
     private void run(int seconds) {
         for (int i = 0; i < seconds; i++) {
@@ -50,6 +52,24 @@ class TermTest {
         run(2);
         assertThat(term.number()).isEqualTo(2);
         assertThat(term.lease()).isNotEqualTo(KeyLeases.NONE);
+    }
+
+    /** In the last case, the request for a lease has waited in the process. */
+    @ParameterizedTest
+    @CsvSource({"1", "4", "6"})
+    void aPauseBetweenTwoTermsStartsTheQuarantineAgain(int secondsAfterTheLapse) {
+        run(2);
+        time.pass(30_000);
+        run(secondsAfterTheLapse);
+        term.tick();
+
+        slept += 3_000;
+        time.pass(1000);
+        run(4);
+        assertThat(term.number()).isEqualTo(Term.LAPSED);
+
+        run(2);
+        assertThat(term.number()).isEqualTo(2);
     }
 
     @Test
