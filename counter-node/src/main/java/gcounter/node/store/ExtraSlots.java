@@ -67,7 +67,7 @@ public final class ExtraSlots implements Timer {
         claims.claimAnnounced(done);
     }
 
-    /** The node's total, once all announced slots are claimed. */
+    /** The largest total in a claimed slot. It is the node's, once all announced slots are claimed. */
     public long claimedTotal() {
         return claims.largestTotal();
     }
