@@ -18,13 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 
 /**
  * One random schedule of three daemons with their real clients, on three members of etcd. Times are milliseconds.
  *
  * <p>An operator restores etcd as the manual says, also twice from one snapshot. While the real members stall, a wiped
  * member, an old copy or a clone answers at a listed address. Processes are killed, or paused and replaced, so several
- * processes of one node overlap, also during a restore. Gossip may be late by a whole generation.
+ * processes of one node overlap, also during a restore. Gossip may be late by a whole generation. Members may lose the
+ * renewals of leases, and the first one may be listed under two names.
  *
  * <p>Each add has a digit of the counter to itself, in base 4. A set of adds is the sum of their deltas. The checks:
  * <ul>
@@ -33,7 +35,7 @@ import java.util.SplittableRandom;
  *     {@code doc/operating.md} has the exceptions.
  * <li>{@code hidden}: a node counts what the store lacks, so that new adds would not show.
  * <li>{@code fenced}: a process ends although it never had a rival.
- * <li>{@code stuck}: in the end, a node takes no add.
+ * <li>{@code stuck}: a node takes no add in the end, or while most members are healthy.
  * </ul>
  */
 final class RestoreSimulation {
@@ -45,6 +47,10 @@ final class RestoreSimulation {
     /** Enough for a start or a move, for a lapse, and for a look-up of each process. */
     private static final int SETTLE = 15_000;
     private static final int ANSWER_TIME = 5_000;
+    /** Longer than a term. */
+    private static final int LAPSE = 35_000;
+    /** Enough for a starting process to claim its slots, but not to get ready after a restore. */
+    private static final int CLAIM_TIME = 2_000;
     private static final int STEPS = 14;
     private static final int MOST_ADDS = 30;
 
@@ -103,6 +109,10 @@ final class RestoreSimulation {
             servers.add(new Server("192.0.2." + i, real, roundTrip));
             hosts.put("etcd" + i, List.of(servers.get(i)));
         }
+        if (random.nextBoolean()) {
+            hosts.put("local", List.of(servers.getFirst()));
+        }
+        real.data().put(ID_KEY, "first");
     }
 
     /** Returns the first violation with one of these seeds, or null. */
@@ -132,13 +142,16 @@ final class RestoreSimulation {
     }
 
     private void step() throws IOException {
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(16)) {
             case 0, 1 -> snapshot = real.data().snapshot();
             case 2, 3 -> restore();
             case 4 -> stallBesideAnImpostor();
             case 5, 6 -> disturbAProcess();
             case 7 -> settle();
             case 8 -> time.pass(KEY_PAUSE);
+            case 9 -> loseRenewals();
+            case 10 -> pauseWhileLapsed();
+            case 11 -> restoreBeforeAProcessIsReady();
             default -> load(random.nextInt(2000));
         }
     }
@@ -216,10 +229,56 @@ final class RestoreSimulation {
         }
     }
 
-    private void start(String node) {
+    private Process start(String node) {
         processes.add(new Process(node));
         List<Process> rivals = running(node);
         rivals.forEach(process -> process.hadRival |= rivals.size() > 1);
+        return processes.getLast();
+    }
+
+    private Process restartAProcess() {
+        Process process = anyProcess();
+        process.daemon.kill();
+        return start(process.node);
+    }
+
+    /** The first members still commit, but only the others renew leases. */
+    private void loseRenewals() {
+        settle();
+        time.pass(KEY_PAUSE);
+        servers.subList(0, random.nextInt(1, 3)).forEach(server -> server.losesRenewals = true);
+        time.pass(LAPSE);
+        checkThatAddsWork();
+        servers.forEach(server -> server.losesRenewals = false);
+    }
+
+    /** An attempt waits in the second pause of a process, until the key of its repeat at another node has expired. */
+    private void pauseWhileLapsed() {
+        settle();
+        Process paused = anyProcess();
+        paused.daemon.pause();
+        time.pass(LAPSE);
+        paused.daemon.resume(random.nextBoolean());
+        time.pass(random.nextInt(7_000));
+        paused.daemon.pause();
+        long delta = newDelta();
+        for (String node : NODES) {
+            asked.merge(node, delta, (before, more) -> before | more);
+            running(node).getFirst().daemon.addOnce("add-" + delta, delta, onSuccess(() -> acknowledged |= delta));
+        }
+        time.pass(KEY_PAUSE + RETENTION);
+        settle();
+    }
+
+    /** A process that starts during the pause for keys has its totals for some seconds before it is ready. */
+    private void restoreBeforeAProcessIsReady() throws IOException {
+        restore();
+        for (int i = 0; i < 4; i++) {
+            load(300);
+        }
+        Process starting = restartAProcess();
+        time.pass(CLAIM_TIME);
+        restore(starting::equals);
     }
 
     /** Resumes all processes, lets each node find out which of them goes on, and restarts a node that has none. */
@@ -246,8 +305,14 @@ final class RestoreSimulation {
             addWithKey();
             time.pass(random.nextInt(1000));
         }
+        restore(_ -> false);
+    }
+
+    /** @param hasClaimed whether a process has claimed its slots, although it may not be ready */
+    private void restore(Predicate<Process> hasClaimed) throws IOException {
         Map<String, Process> keepers = new HashMap<>();
-        processes.stream().filter(process -> process.daemon.isRunning() && process.isReadyIn(real))
+        processes.stream().filter(process -> process.daemon.isRunning())
+                .filter(hasClaimed.or(process -> process.isReadyIn(real)))
                 .forEach(process -> keepers.put(process.node, process));
         servers.forEach(server -> server.isDead = true);
         load(random.nextInt(2000, any(List.of(4000, 40_000))));
@@ -269,7 +334,7 @@ final class RestoreSimulation {
         checkTheStore();
     }
 
-    /** Whether this process, which was ready before the restore, is still its node's only one, and is not paused. */
+    /** Whether this process, which had its totals before the restore, is still its node's only one, and is not paused. */
     private boolean isKeptBy(Process keeper, String node) {
         return keeper != null && running(node).equals(List.of(keeper)) && !keeper.daemon.isPaused();
     }
@@ -296,15 +361,15 @@ final class RestoreSimulation {
         List<Server> others = servers.subList(1, 3);
         others.forEach(server -> server.isPaused = true);
         if (random.nextBoolean()) {
-            Process process = anyProcess();
-            process.daemon.kill();
-            start(process.node);
+            restartAProcess();
         }
         for (int i = 0; i < 4; i++) {
             load(random.nextInt(8000));
         }
         others.forEach(server -> server.isPaused = false);
         load(SETTLE);
+        assertThat(NODES).as("stuck: the nodes beside an impostor")
+                .allMatch(node -> running(node).getFirst().isReadyIn(real));
         servers.get(0).restart(real);
         servers.get(0).id++; // the operator has replaced it
     }
@@ -338,10 +403,10 @@ final class RestoreSimulation {
         for (String node : NODES) {
             SimulatedDaemon daemon = running(node).get(0).daemon;
             daemon.add(0, onSuccess(() -> answered.add(node)));
-            daemon.addOnce("last-" + node, 0, onSuccess(() -> answered.add(node)));
+            daemon.addOnce(node + "-at-" + time.now(), 0, onSuccess(() -> answered.add(node)));
         }
         time.pass(ANSWER_TIME);
-        assertThat(answered).as("stuck: the last adds").hasSize(2 * NODES.size());
+        assertThat(answered).as("stuck: the adds that succeed").hasSize(2 * NODES.size());
     }
 
     private List<Process> running(String node) {

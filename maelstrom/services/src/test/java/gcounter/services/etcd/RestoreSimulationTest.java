@@ -42,6 +42,10 @@ class RestoreSimulationTest {
             listings wait for the other nodes | return true;
             a restored store stays closed for the life of a key | true
             no keys go to a restored store unnoticed | return;
+            a failed renewal goes to another member | return;
+            a pause between two terms starts the quarantine again | return;
+            a total that is only claimed is kept too | 0
+            a member with two names dissents once | dissenters.size()
             """)
     void failsWithout(String safeguard, String code, @TempDir Path directory) throws Exception {
         try (URLClassLoader mutant = new Mutant(directory).replace(safeguard, code).load()) {
@@ -52,7 +56,7 @@ class RestoreSimulationTest {
             String violation = (String) search.invoke(null, 1L, MOST_SCHEDULES);
 
             System.out.println("Without \"" + safeguard + "\": " + violation);
-            assertThat(violation).containsPattern("(doubled|lost|hidden|fenced): ");
+            assertThat(violation).containsPattern("(doubled|lost|hidden|fenced|stuck): ");
         }
     }
 }

@@ -38,6 +38,8 @@ import tools.jackson.databind.JsonNode;
 final class SimulatedDaemon implements Outbox {
     static final String PREFIX = "c/";
 
+    /** A running process accepts the connections that wait within so many milliseconds. */
+    private static final int ACCEPT_TIME = 3_000;
     private static final Contents ONLY_STORE = new Contents(1, ByteString.copyFromUtf8("a"));
 
     private final String name;
@@ -116,10 +118,27 @@ final class SimulatedDaemon implements Outbox {
         whenRunning(() -> submit(() -> submitter.add(new Client("c", caller), 0, delta)));
     }
 
-    /** Sends an add on a connection of its own. After a pause, the process takes its time to read that. */
+    /** Sends an add on a connection of its own. After a pause, the process takes its time to accept or to read that. */
     void addOnce(String key, long delta, Caller caller) {
+        if (held == null) {
+            accept(key, delta, caller).run();
+            return;
+        }
+        held.add(switch (random.nextInt(3)) {
+            case 0 -> accept(key, delta, caller);
+            case 1 -> within(10_000, accept(key, delta, caller));
+            default -> within(ACCEPT_TIME, () -> accept(key, delta, caller).run());
+        });
+    }
+
+    private Runnable within(int millis, Runnable task) {
+        return () -> time.after(random.nextInt(millis), () -> whenRunning(task));
+    }
+
+    /** Accepts a connection, and returns the task that reads its add. */
+    private Runnable accept(String key, long delta, Caller caller) {
         int termOfConnection = term.number();
-        Runnable read = () -> {
+        return () -> {
             boolean isInTerm = termOfConnection != Term.LAPSED && termOfConnection == term.number();
             if (isInTerm && recovery.closedSeconds() == 0) {
                 submit(() -> submitter.addOnce(new Client("c", caller), 0, delta, key));
@@ -127,11 +146,6 @@ final class SimulatedDaemon implements Outbox {
                 caller.onReply(false);
             }
         };
-        if (held == null) {
-            read.run();
-        } else {
-            held.add(random.nextBoolean() ? read : () -> time.after(random.nextInt(10_000), () -> whenRunning(read)));
-        }
     }
 
     /** @param onValue does not run if the read fails */

@@ -62,6 +62,8 @@ final class SimulatedMembers implements EtcdNetwork {
         /** It never answers a call with a token from an earlier life, as after a restore. */
         boolean holdsOldTokensBack;
         boolean isLearner;
+        /** It commits, but can't forward the renewal of a lease to the leader. */
+        boolean losesRenewals;
         /** If it is a TCP balancer: the members that get its connections in turn. */
         final Queue<Server> balanced = new ArrayDeque<>();
         /** It accepts connections, but answers only after its pause. */
@@ -235,6 +237,8 @@ final class SimulatedMembers implements EtcdNetwork {
             long back = trip(server) / 2;
             if (used.isReset()) {
                 time.after(back, () -> call.end(null, Status.UNAVAILABLE.withDescription("connection reset")));
+            } else if (request instanceof LeaseKeepAliveRequest && server.losesRenewals) {
+                return;
             } else if (server.isLearner) {
                 Status status = Status.UNAVAILABLE.withDescription("etcdserver: rpc not supported for learner");
                 time.after(back, () -> call.end(null, status));
