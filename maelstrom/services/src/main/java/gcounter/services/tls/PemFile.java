@@ -11,8 +11,11 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -27,16 +30,26 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /**
- * A PEM file (RFC 7468): labelled blocks of Base64. Text around the blocks is ignored, and so are blocks of other
- * kinds, such as the {@code EC PARAMETERS} that openssl writes before a key. Immutable.
+ * A PEM file (RFC 7468): labelled blocks of Base64. Text around the blocks is ignored, and so are blocks that are
+ * commented out, or of an unrelated kind, such as the {@code EC PARAMETERS} that openssl writes before a key. Any other
+ * block is used, or else the file is refused. Immutable.
  *
  * <p>All errors are clauses that name the file.
  */
 final class PemFile {
-    /** A block may be indented, or be joined to the one before it by cat. After other text, it is commented out. */
-    private static final Pattern BLOCK = Pattern.compile(
-            "(?:^|\\G)[\\h\uFEFF]*+(-----BEGIN ([^-\r\n]+)-----)(.*?)(-----END \\2-----)",
-            Pattern.MULTILINE | Pattern.DOTALL);
+    /** A block may be indented, be joined to the one before it by cat, or follow the mark of a comment. */
+    private static final Pattern BLOCK = Pattern.compile("(?ms)(?:^|\\G)[\\h\uFEFF]*+(?<comment>[#;/][#;/\\h]*+)?"
+            + "(?<begin>-----BEGIN (?<label>[^-\r\n]+)-----)(?<body>(?:(?!-----(?:BEGIN|END) ).)*+)"
+            + "(?<end>-----END \\k<label>-----)");
+    /** What is left of a block that does not match: a first line with Base64 after it, or a last line. */
+    private static final Pattern REMAINS =
+            Pattern.compile("(?m)BEGIN [A-Z0-9 ]+-[^\\w]*+[A-Za-z0-9+/]{32}|^\\h*-+END [A-Z0-9 ]+-");
+    private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE");
+    /** Blocks that change whom openssl trusts, each with a remedy. To ignore them would surprise the operator. */
+    private static final Map<String, String> UNSUPPORTED = Map.of(
+            "TRUSTED CERTIFICATE", "write it as a plain certificate, with openssl x509",
+            "PKCS7", "write its certificates one by one, with openssl pkcs7 -print_certs",
+            "X509 CRL", "remove it, and change the authority to revoke a certificate");
 
     private final Path file;
     private final String text;
@@ -50,12 +63,29 @@ final class PemFile {
         } catch (IOException e) {
             throw new IOException("'" + file + "' can't be read: " + e.getMessage(), e);
         }
+        requireWholeBlocks();
+    }
+
+    private void requireWholeBlocks() throws IOException {
+        String outside = BLOCK.matcher(text).replaceAll(block -> block.group().replaceAll("\\V", ""));
+        Matcher remains = REMAINS.matcher(outside);
+        if (remains.find()) {
+            long line = outside.substring(0, remains.start() + 1).lines().count();
+            throw new IOException("'" + file + "' has a damaged block in line " + line + ": its -----BEGIN and its "
+                    + "-----END each have to start a line. Mend the block, or delete it");
+        }
     }
 
     /** The certificates, in the order of the file; at least one. */
     List<X509Certificate> certificates() throws IOException {
+        List<MatchResult> unsupported = blocks(UNSUPPORTED::containsKey);
+        if (!unsupported.isEmpty()) {
+            String label = unsupported.getFirst().group("label");
+            throw new IOException("'" + file + "' holds a block " + label + ", which this program does not support: "
+                    + UNSUPPORTED.get(label));
+        }
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Object block : blocks("certificate", PEMParser.TYPE_CERTIFICATE::equals, PEMParser.TYPE_CERTIFICATE)) {
+        for (Object block : parse("certificate", CERTIFICATES::contains, PEMParser.TYPE_CERTIFICATE)) {
             try {
                 certificates.add(new JcaX509CertificateConverter().getCertificate((X509CertificateHolder) block));
             } catch (CertificateException e) {
@@ -72,7 +102,7 @@ final class PemFile {
      */
     PrivateKey privateKey(PublicKey verifies) throws IOException {
         String label = PEMParser.TYPE_PRIVATE_KEY;
-        Object block = blocks("private key", found -> found.endsWith(label), label).getFirst();
+        Object block = parse("private key", found -> found.endsWith(label), label).getFirst();
         Object content = block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block;
         if (!(content instanceof PrivateKeyInfo key)) {
             throw new IOException("the private key in '" + file + "' is encrypted, and there is nobody to type its "
@@ -93,11 +123,16 @@ final class PemFile {
         return lacksCurve ? new PrivateKeyInfo(certified, key.parsePrivateKey()) : key;
     }
 
+    private List<MatchResult> blocks(Predicate<String> isWanted) {
+        return BLOCK.matcher(text).results()
+                .filter(block -> block.group("comment") == null && isWanted.test(block.group("label"))).toList();
+    }
+
     /** Parses the blocks with the wanted labels; at least one. The parser would fail on others that it meets. */
-    private List<Object> blocks(String kind, Predicate<String> isWanted, String usualLabel) throws IOException {
+    private List<Object> parse(String kind, Predicate<String> isWanted, String usualLabel) throws IOException {
         List<Object> blocks = new ArrayList<>();
-        for (MatchResult block : BLOCK.matcher(text).results().filter(any -> isWanted.test(any.group(2))).toList()) {
-            String lines = String.join("\n", block.group(1), block.group(3), block.group(4));
+        for (MatchResult block : blocks(isWanted)) {
+            String lines = String.join("\n", block.group("begin"), block.group("body"), block.group("end"));
             try (PEMParser parser = new PEMParser(new StringReader(lines))) {
                 blocks.add(parser.readObject());
             } catch (IOException | RuntimeException e) { // it throws several unchecked kinds for damaged input

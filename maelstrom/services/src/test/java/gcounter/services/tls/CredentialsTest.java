@@ -146,6 +146,47 @@ class CredentialsTest {
         assertThat(new PemFile(file).certificates()).hasSize(2);
     }
 
+    /** In each bundle, FIRST and LAST stand for a certificate's first and last line, and BODY for the others. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            FIRST~BODY~LAST                  | 2
+            -----BEGIN X509 CERTIFICATE-----~BODY~-----END X509 CERTIFICATE----- | 2
+            ; FIRST~BODY~LAST                | 1
+            from FIRST to LAST               | 1
+            IssuedFIRST~BODY~LAST            | damaged block
+            ; IssuedFIRST~BODY~LAST          | damaged block
+            > FIRST~> BODY~> LAST            | damaged block
+            FIRST~BODY                       | damaged block
+            BODY~LAST                        | damaged block
+            ----BEGIN CERTIFICATE-----~BODY~LAST | damaged block
+            -----BEGIN TRUSTED CERTIFICATE-----~BODY~-----END TRUSTED CERTIFICATE----- | openssl x509
+            -----BEGIN PKCS7-----~BODY~-----END PKCS7-----       | openssl pkcs7
+            -----BEGIN X509 CRL-----~BODY~-----END X509 CRL----- | X509 CRL
+            """)
+    void usesEachBlockThatIsNotCommentedOutOrRefusesTheFile(String layout, String outcome) throws Exception {
+        String whole = Files.readString(good.authority());
+        String other = layout.replace("~", "\n").replace("FIRST", "-----BEGIN CERTIFICATE-----")
+                .replace("LAST", "-----END CERTIFICATE-----").replace("BODY", whole.replaceAll("--.*", "").strip());
+
+        for (String bundle : List.of(whole + other, other + "\n" + whole)) {
+            Path file = Files.writeString(directory.resolve("bundle.pem"), bundle);
+            if (outcome.matches("\\d")) {
+                assertThat(new PemFile(file).certificates()).hasSize(Integer.parseInt(outcome));
+            } else {
+                assertUnusable(new Credentials(file, good.certificate(), good.key()), outcome);
+            }
+        }
+    }
+
+    @Test
+    void namesTheKindOfAKeyThatItDoesNotSupport() throws Exception {
+        Needs.program("openssl");
+        openssl("req -x509 -newkey rsa-pss -nodes -days 1 -subj /CN=own -keyout own.key -out own.pem");
+
+        Path certificate = directory.resolve("own.pem");
+        assertUnusable(new Credentials(certificate, certificate, directory.resolve("own.key")), "kind RSASSA-PSS");
+    }
+
     @Test
     void namesTheEncodingsThatItReads() throws Exception {
         Files.writeString(good.key(), Files.readString(good.key()), StandardCharsets.UTF_16LE);
