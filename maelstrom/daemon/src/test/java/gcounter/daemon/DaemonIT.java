@@ -215,10 +215,10 @@ class DaemonIT {
     }
 
     @Test
-    void aMessageCountsWhateverElseFollowsIt() throws Exception {
+    void aMessageCountsWithWhiteSpaceAndACommaAfterIt() throws Exception {
         daemons.start("n0");
         try (Talker client = talker()) {
-            for (String rest : List.of("\r", ",", " {}")) {
+            for (String rest : List.of("\r", ",", " , ")) {
                 client.send(ADD + rest + "\n");
                 assertThat(client.line()).contains("add_ok");
             }

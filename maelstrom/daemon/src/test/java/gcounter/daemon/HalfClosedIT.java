@@ -1,9 +1,11 @@
 package gcounter.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.net.HostAndPort;
 import gcounter.services.tls.TestAuthority;
+import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
@@ -19,7 +21,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that closes its sending side gets all its answers, and then the daemon closes the connection. */
 @ParameterizedClass
@@ -96,6 +100,28 @@ class HalfClosedIT {
         HostAndPort lines = daemons.address("n0");
         assertThat(exchange(lines, LINE + "\n" + LINE)).hasLineCount(2).contains("add_ok", "\"code\":12");
         assertThat(exchange(lines, READ)).contains("\"value\":1");
+    }
+
+    /** The client reads only when it has sent everything, which is more than the sockets' buffers hold. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void losesNoReplyWhileInputFollowsABadLine(int adds) throws IOException {
+        HostAndPort lines = daemons.address("n0");
+        assertThat(exchange(lines, LINE.repeat(adds) + "no message\n" + LINE.repeat(50_000)))
+                .hasLineCount(adds + 1).containsOnlyOnce("\"code\":12");
+        assertThat(exchange(lines, READ)).contains("\"value\":" + adds + "}");
+    }
+
+    @Test
+    void closesAfterABadLineAlthoughTheClientGoesOnSending() throws IOException {
+        try (Socket socket = connect(daemons.address("n0"))) {
+            byte[] input = ("no message\n" + LINE).getBytes(StandardCharsets.UTF_8);
+            socket.getOutputStream().write(input);
+            assertThat(socket.getInputStream()).asString(StandardCharsets.UTF_8).hasLineCount(1);
+
+            Await.until("the close", () -> catchThrowable(() -> socket.getOutputStream().write(input)) != null,
+                    daemons.told::toString);
+        }
     }
 
     @Test

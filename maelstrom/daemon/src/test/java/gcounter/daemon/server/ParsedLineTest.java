@@ -1,6 +1,7 @@
 package gcounter.daemon.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
 
 class ParsedLineTest {
     private static final String ADD = "{\"src\":\"me\",\"body\":{\"type\":\"add\",\"delta\":1,\"msg_id\":1}}";
@@ -15,34 +17,33 @@ class ParsedLineTest {
     @ParameterizedTest
     @ValueSource(strings = {"", " ", ",", ";", "\r", "\\n", "\0", "\u001e", "{}", "] ["})
     void findsASecondMessageAfterAnySeparator(String separator) throws IOException {
-        assertThat(parse(ADD + separator + ADD).hasSecondMessage()).isTrue();
+        assertThat(parse(ADD + separator + ADD).hasTextAfterMessage()).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{ \"body\" : { \"type\" : \"read\" }, \"src\" : \"me\" }", "{\"body\":{\"type\":\"ad"})
-    void findsASecondMessageThatHasSpacesOrIsCutOff(String second) throws IOException {
-        assertThat(parse(ADD + second).hasSecondMessage()).isTrue();
+    @ValueSource(strings = {"{\"src\":\"m", "{\"type\":\"add\"}", "}", "\0", " 7", ",,", ";", " // a comment"})
+    void findsAnyOtherText(String rest) throws IOException {
+        assertThat(parse(ADD + rest).hasTextAfterMessage()).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\r", ",", "}", "\0", " 7", " \"body\"", "{}", " {\"note\":1}", " // the {body}"})
-    void otherTextIsNoMessage(String rest) throws IOException {
+    @ValueSource(strings = {"", "\r", ",", " \t, \r"})
+    void allowsWhiteSpaceAndOneComma(String rest) throws IOException {
         ParsedLine line = parse(ADD + rest);
 
         assertThat(line.value()).hasToString(ADD);
-        assertThat(line.rest()).isEqualTo(rest);
-        assertThat(line.hasSecondMessage()).isFalse();
+        assertThat(line.hasTextAfterMessage()).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"     1\t", "1799000000.25 ", "[7] ", "\"sent\" ", "{\"time\":7} "})
     void aMessageAfterAnotherValueIsNoSecondOne(String prefix) throws IOException {
-        assertThat(parse(prefix + ADD).hasSecondMessage()).isFalse();
+        assertThat(parse(prefix + ADD).hasTextAfterMessage()).isFalse();
     }
 
     @Test
     void aMessageInsideTheFirstIsNoSecondOne() throws IOException {
-        assertThat(parse(ADD.replace("\"src\"", "\"cause\":" + ADD + ",\"src\"")).hasSecondMessage()).isFalse();
+        assertThat(parse(ADD.replace("\"src\"", "\"cause\":" + ADD + ",\"src\"")).hasTextAfterMessage()).isFalse();
     }
 
     /** Jackson reads a long line in several pieces. */
@@ -54,14 +55,18 @@ class ParsedLineTest {
         assertThat(parse(message + ",").rest()).isEqualTo(",");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16BE"})
-    void acceptsAByteOrderMark(String charset) throws IOException {
-        String nameOfValidUtf8 = "\ue282\uace2\u82ac".repeat(100); // in UTF-16, its bytes spell euro signs in UTF-8
-        ParsedLine line = parse("\ufeff" + ADD.replace("me", nameOfValidUtf8), Charset.forName(charset));
+    @Test
+    void acceptsAByteOrderMark() throws IOException {
+        ParsedLine line = parse("\ufeff" + ADD);
 
-        assertThat(line.value().path("src").asString()).isEqualTo(nameOfValidUtf8);
-        assertThat(line.hasSecondMessage()).isFalse();
+        assertThat(line.value()).hasToString(ADD);
+        assertThat(line.hasTextAfterMessage()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE"})
+    void rejectsOtherEncodings(String charset) {
+        assertThatThrownBy(() -> parse(ADD, Charset.forName(charset))).isInstanceOf(JacksonException.class);
     }
 
     @Test
