@@ -143,7 +143,8 @@ public final class WorkbenchRuns {
         String address = "127.0.0.1:" + freePort();
         LoggedProcess daemon = start(DAEMON, List.of(launcher, "--store", "memory", "--listen", address));
         try {
-            String output = workbench(List.of("load", "--connect", "n0=" + address), LOAD_FLAGS, LOADS);
+            String output = workbench(List.of("load", "--connect", "n0=" + address, "--initial-value", "0"),
+                    LOAD_FLAGS, LOADS);
             String json = output.substring(output.indexOf("\n{"), output.lastIndexOf("\n}") + 2);
             JsonNode results = Json.MAPPER.readTree(json);
             double cpu = daemon.handle().info().totalCpuDuration()

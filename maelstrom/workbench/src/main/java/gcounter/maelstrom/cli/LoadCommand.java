@@ -32,12 +32,12 @@ import picocli.CommandLine.Spec;
 
 /** {@code maelstrom load}: puts load on running daemons, and checks their counter. Main thread. */
 @Command(name = "load", mixinStandardHelpOptions = true, sortOptions = false, separator = " ",
-        customSynopsis = "maelstrom load --connect NAME=HOST:PORT [--connect ...] [OPTIONS]",
+        customSynopsis = "maelstrom load --connect NAME=HOST:PORT... --initial-value N [OPTIONS]",
         description = {"Sends adds and reads to a counter on a real network (counterd), and checks the results as "
             + "a test does.", ""},
         footer = {"",
-            "Its adds can't be undone, and each may be as large as 2^40. So it refuses a counter that is not 0, unless "
-                + "--initial-value names its value. Give the daemons a --cluster of their own.", "",
+            "Its adds can't be undone, and each may be as large as 2^40. So --initial-value has to name the counter's "
+                + "value. Give the daemons a --cluster of their own.", "",
             "This command injects no faults: kill, disconnect and restart nodes yourself while it runs. When a "
                 + "connection is lost, its operations count as in doubt, or are repeated with --retry. The node's "
                 + "clients pause until it is reachable again, and the final reads wait for all nodes. With TLS, each "
@@ -88,10 +88,9 @@ final class LoadCommand implements Callable<Integer> {
                 + "must be exact. Default: off")
     private boolean retry;
 
-    @Option(names = "--initial-value", paramLabel = "N", defaultValue = "0",
-            description = "The counter's value before the load. If it has another, nothing is added. Default: "
-                + "${DEFAULT-VALUE}")
-    private long initialValue;
+    @Option(names = "--initial-value", paramLabel = "N",
+            description = "The counter's value before the load. If it has another, nothing is added. Required.")
+    private Long initialValue;
 
     @Option(names = "--seed", paramLabel = "NUMBER",
             description = "Repeat the random choices: operations and their times. Default: a new seed each time")
@@ -163,6 +162,8 @@ final class LoadCommand implements Callable<Integer> {
         OptionRules.requireRange("--rate", rate, 0.001, 1e9);
         OptionRules.requireRange("--time-limit", timeLimit, 0.1, 1e6);
         OptionRules.requireRange("--recovery-time", recoveryTime, 0, 1e6);
+        OptionRules.require(initialValue != null, "--initial-value is missing. A load adds trillions, which can't be "
+                + "undone. If this counter is only for tests, give its value, such as --initial-value 0");
         OptionRules.require(initialValue >= 0, "--initial-value is " + initialValue + ", but has to be 0 or more");
         Map<String, HostAndPort> targets = NetworkFlags.addresses("--connect", nodes);
         int clients = OptionRules.clients(concurrency, targets.size());

@@ -17,7 +17,7 @@ import picocli.CommandLine;
 class LoadCommandTest {
     private static String[] arguments(String... flags) {
         List<String> arguments = new ArrayList<>(List.of("load", "--connect", "n0=127.0.0.1:1", "--connect",
-                "n1=[::1]:2"));
+                "n1=[::1]:2", "--initial-value", "0"));
         arguments.addAll(List.of(flags));
         return arguments.toArray(String[]::new);
     }
@@ -39,6 +39,17 @@ class LoadCommandTest {
         assertThat(all.tls()).isEqualTo(new Credentials(Path.of("a"), Path.of("b"), Path.of("c")));
         assertThat(all.clients()).isEqualTo(2 * 2 * 4096);
         assertThat(all.retry()).isTrue();
+    }
+
+    @Test
+    void needsConsentBeforeItConnects() {
+        StringWriter err = new StringWriter();
+
+        int status = Main.commandLine(Path.of("")).setErr(new PrintWriter(err))
+                .execute("load", "--connect", "n0=127.0.0.1:1");
+
+        assertThat(status).isEqualTo(254);
+        assertThat(err.toString()).contains("--initial-value is missing");
     }
 
     @ParameterizedTest

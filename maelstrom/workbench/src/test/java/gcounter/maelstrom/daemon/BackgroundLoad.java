@@ -38,7 +38,7 @@ final class BackgroundLoad implements AutoCloseable {
             List<String> flags) {
         this.seconds = seconds;
         List<String> arguments = new ArrayList<>(List.of("load", "--time-limit", Integer.toString(seconds),
-                "--recovery-time", "5"));
+                "--recovery-time", "5", "--initial-value", "0"));
         arguments.addAll(flags);
         arguments.addAll(DaemonProcess.flags(client));
         nodes.forEach((name, address) -> arguments.addAll(List.of("--connect", name + "=" + address)));

@@ -27,9 +27,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -101,10 +99,10 @@ class LoadIT {
                 talker.add("me", 42);
             }
 
-            assertThat(command(directory, node, "0.5")).isEqualTo(254);
+            assertThat(command(directory, node, "0.5", 0)).isEqualTo(254);
             assertThat(err.toString()).contains("The counter stands at 42, and not at 0", "give --initial-value 42.");
-            assertThat(command(directory, node, "0.5", "--initial-value=41")).isEqualTo(254);
-            assertThat(command(directory, node, "0.5", "--initial-value=42")).as(err::toString).isZero();
+            assertThat(command(directory, node, "0.5", 41)).isEqualTo(254);
+            assertThat(command(directory, node, "0.5", 42)).as(err::toString).isZero();
         }
     }
 
@@ -118,7 +116,7 @@ class LoadIT {
             daemons.start("n0");
             web.start();
             wire.cutAt(ADD);
-            Future<Integer> exit = other.submit(() -> command(directory, wire.address(), "0.5"));
+            Future<Integer> exit = other.submit(() -> command(directory, wire.address(), "0.5", 0));
             Await.until("an add on the wire", () -> wire.isCut() || exit.isDone(), err::toString);
 
             String page = Await.value("live figures", () -> get(web),
@@ -141,19 +139,17 @@ class LoadIT {
         try (Daemons daemons = new Daemons(1)) {
             daemons.start("n0");
 
-            assertThat(command(directory, daemons.address("n0"), "3")).as(out::toString).isZero();
+            assertThat(command(directory, daemons.address("n0"), "3", 0)).as(out::toString).isZero();
 
             assertThat(stored(directory, "live.jsonl")).content().contains("op/s  p50");
         }
     }
 
     /** Runs {@code maelstrom load}, and returns its exit status. The first operation of its seed is an add. */
-    private int command(Path directory, HostAndPort node, String timeLimit, String... more) {
-        List<String> arguments = new ArrayList<>(List.of("load", "--connect", "n0=" + node, "--time-limit", timeLimit,
-                "--recovery-time", "0", "--retry", "--seed", "1"));
-        arguments.addAll(List.of(more));
+    private int command(Path directory, HostAndPort node, String timeLimit, long value) {
         return Main.commandLine(directory).setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
-                .execute(arguments.toArray(String[]::new));
+                .execute("load", "--connect", "n0=" + node, "--time-limit", timeLimit, "--recovery-time", "0",
+                        "--retry", "--seed", "1", "--initial-value", Long.toString(value));
     }
 
     /** Returns a file of the only load in the store. */
