@@ -46,6 +46,7 @@ class DepartedNodesIT {
     @Test
     void countsWhatANodeAddedUnderItsFormerName() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory)) {
+            members.found("gcounter/");
             Daemon before = start("n0", members);
             try (Talker talker = talker(before, "n0")) {
                 assertThat(talker.add("me", 7).path("type").asString()).isEqualTo("add_ok");

@@ -26,6 +26,7 @@ class LapseIT {
     @Test
     void nothingThatTheDaemonHoldsCountsAfterwards(@TempDir Path directory) throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory); Daemons daemons = new Daemons(1)) {
+            members.found("c/");
             EtcdOptions etcd = new EtcdOptions(members.uris(), "c/", Duration.ofSeconds(5), false);
             daemons.store(waker -> new EtcdStore(etcd, waker, (kind, line) -> daemons.told.add(line))).start("n0");
             Daemons.awaitReady(daemons.http("n0"));

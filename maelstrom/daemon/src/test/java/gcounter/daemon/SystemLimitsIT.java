@@ -75,6 +75,7 @@ class SystemLimitsIT {
         TestAuthority authority = new TestAuthority(directory.resolve("authority"));
         Credentials own = authority.issue("n0");
         try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"))) {
+            members.found("gcounter/");
             daemon = new DaemonProcess("n0", directory, List.of("--listen", address.toString(),
                     "--store", members.flag(), "--etcd-ca", own.authority().toString(),
                     "--etcd-cert", own.certificate().toString(), "--etcd-key", own.key().toString()));

@@ -8,6 +8,7 @@ import gcounter.daemon.DaemonProcess;
 import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.testkit.Await;
+import gcounter.testkit.Needs;
 import gcounter.testkit.Release;
 import gcounter.testkit.TestSize;
 import java.io.IOException;
@@ -21,6 +22,8 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,11 +33,12 @@ import tools.jackson.databind.ObjectMapper;
 /**
  * A daemon continues from the keys that two nodes of a release left in etcd. Each had added 4 with a key. The nodes of
  * ca01803 were killed while they used eight slots each, and their largest totals are not in their main slots.
- * The daemon keeps the store id, or creates one if the release stored none.
+ * The daemon keeps the store id. If the release stored none, it waits until an operator runs the command in its log.
  */
 class StoredKeysIT {
     private static final String ID_KEY =
             Base64.getEncoder().encodeToString("gcounter/store-id".getBytes(StandardCharsets.UTF_8));
+    private static final Pattern FOUNDING = Pattern.compile("\\{ echo .* put gcounter/store-id (\\w+);.* txn");
 
     @TempDir
     private Path directory;
@@ -92,6 +96,18 @@ class StoredKeysIT {
                 daemon::log);
     }
 
+    /** Runs it again with another id, which must change nothing. */
+    private static void runTheLoggedCommand(DaemonProcess daemon) throws IOException, InterruptedException {
+        Needs.program("etcdctl");
+        Matcher offer = Await.value("the command", () -> FOUNDING.matcher(daemon.log()), Matcher::find);
+        String again = offer.group().replace(offer.group(1), "other");
+        Process shell = new ProcessBuilder("sh", "-c", offer.group() + "; " + again).redirectErrorStream(true).start();
+
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(output).containsSubsequence("SUCCESS", "FAILURE");
+        assertThat(Await.exit(shell)).isZero();
+    }
+
     private static List<Release> releases() {
         return TestSize.sample(1, Lists.reverse(List.of(Release.values())));
     }
@@ -108,6 +124,9 @@ class StoredKeysIT {
             daemon.start();
             try {
                 URI adds = URI.create("http://" + address + "/v1/counter/add");
+                if (release.compareTo(Release.ACE35CF0) < 0) {
+                    runTheLoggedCommand(daemon);
+                }
                 awaitReady(address, daemon);
                 assertThat(post(adds, "{\"delta\":4,\"key\":\"invoice-n1\"}").body()).isEqualTo("{\"added\":4}");
                 assertThat(post(adds, "{\"delta\":5,\"key\":\"invoice-n0\"}").statusCode()).isEqualTo(422);

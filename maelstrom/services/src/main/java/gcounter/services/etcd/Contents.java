@@ -3,7 +3,6 @@ package gcounter.services.etcd;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import gcounter.node.safeguard.Safeguard;
-import java.security.SecureRandom;
 import java.util.Objects;
 
 /**
@@ -11,15 +10,15 @@ import java.util.Objects;
  * restore changes it and a wiped member may keep it. It only tells two copies of the data apart. Immutable.
  *
  * @param cluster the id of etcd's cluster
- * @param id      the store id; empty if there is none. It is a random <em>stem</em>, to which an operator appends a
+ * @param id      the store id; empty if there is none. An operator writes a random <em>stem</em>, and appends a
  *                <em>generation</em> after each restore, as in {@code 5f3a.2}
  */
 record Contents(long cluster, ByteString id) {
     /** Stands for a member that has not answered yet, and for our store before there is one. */
     static final Contents UNKNOWN = new Contents(0, ByteString.EMPTY);
 
-    static ByteString newId() {
-        return ByteString.copyFromUtf8(Long.toHexString(new SecureRandom().nextLong()));
+    boolean isKnown() {
+        return !equals(UNKNOWN);
     }
 
     boolean hasId() {
@@ -36,14 +35,10 @@ record Contents(long cluster, ByteString id) {
         return id.toStringUtf8().replaceFirst("\\..*", "");
     }
 
-    /**
-     * Returns whether an operator has declared that these contents replace that store. Within one cluster of etcd the
-     * stem may differ, because the operator may overwrite an id that a restarted node has given to an emptied etcd.
-     */
+    /** Returns whether an operator has declared that these contents replace that store. */
     @Safeguard("a node leaves its store only for a later generation")
     boolean succeeds(Contents store) {
-        boolean isRelated = stem().equals(store.stem()) || cluster == store.cluster;
-        return isRelated && generation() > store.generation();
+        return stem().equals(store.stem()) && generation() > store.generation();
     }
 
     /** Returns the id with which those contents would succeed these, also for the nodes that use them already. */

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param members     where its members listen for clients, in the order in which they are preferred
  * @param prefix      the prefix of all keys
  * @param timeout     how long a member may take for an answer, unless etcd has been slow just before
- * @param erase       whether its keys are those of a test: they are new, and closing the store deletes them
+ * @param erase       whether its keys are those of a test: they need no store id, and closing deletes them
  * @param retention   how long keys are remembered at least, from the first attempt; whole seconds, from 1 on
  * @param credentials the client's certificate, and the authorities of etcd's certificates
  * @param user        null for no login

@@ -31,11 +31,11 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
 
     /** Returns this result of a call with a {@link StoreKey#guard}, or a failure if another store has answered. */
     EtcdResult<A> expecting(Contents store) {
-        if (answer instanceof TxnResponse response && StoreKey.wasStopped(response, store.id())) {
+        if (answer instanceof TxnResponse response && StoreKey.wasStopped(response, store)) {
             return failure(EtcdError.NO_STORE_ID);
         }
         long cluster = header().getClusterId(); // 0 if there is no header
-        if (cluster != 0 && store.hasId() && cluster != store.cluster()) {
+        if (cluster != 0 && store.isKnown() && cluster != store.cluster()) {
             // The call is in doubt, because after a restore that cluster may yet become ours.
             return failure("it belongs to another cluster");
         }

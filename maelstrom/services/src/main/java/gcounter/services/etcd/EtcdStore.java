@@ -42,7 +42,7 @@ public final class EtcdStore implements Backend {
     }
 
     /**
-     * Opens the store, which may create its id, and closes it again.
+     * Opens the store, and closes it again.
      *
      * @return null if a member has answered, or else what the last one said
      */
@@ -126,7 +126,7 @@ public final class EtcdStore implements Backend {
     /** Tries to delete all keys if the options say so, and closes the connections. */
     @Override
     public void close() {
-        if (options.erase() && client.store().hasId()) {
+        if (options.erase() && client.store().isKnown()) {
             client.ask(KVGrpc.getDeleteRangeMethod(), DeleteRangeRequest.newBuilder().setKey(first(options))
                     .setRangeEnd(KeyRange.beyond(first(options))).build());
         }

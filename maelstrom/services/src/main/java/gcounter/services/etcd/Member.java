@@ -133,7 +133,7 @@ final class Member {
         login.send(method, request, callPatience, to);
     }
 
-    /** Sends a transaction of {@link StoreKey} that reads the contents. Does nothing while another is in flight. */
+    /** Sends {@link StoreKey#probe}. Does nothing while another is in flight. */
     void probe(TxnRequest probe, Seen seen, Consumer<EtcdResult<?>> to) {
         if (isProbing) {
             return;
@@ -199,7 +199,7 @@ final class Member {
 
     /** Returns whether it answers, and its contents are known. */
     boolean serves() {
-        return health == Health.SERVES && !contents.equals(Contents.UNKNOWN);
+        return health == Health.SERVES && contents.isKnown();
     }
 
     /** Returns whether it answers, and holds this store. */

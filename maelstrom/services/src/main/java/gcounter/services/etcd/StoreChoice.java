@@ -1,6 +1,5 @@
 package gcounter.services.etcd;
 
-import com.google.protobuf.ByteString;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.services.shell.CommandText;
 import java.util.Collection;
@@ -15,7 +14,8 @@ import java.util.function.BiConsumer;
  * Decides where the counter's store is. For the client's thread, except for {@link #ours} and {@link #refusedMembers}.
  *
  * <ol>
- * <li>A starting node takes the store that wins the {@link Vote}, and gives it an id if it has none.
+ * <li>A starting node takes the store that wins the {@link Vote}, once an operator has given it an id. No rule can tell
+ *     a new etcd from an emptied one. The keys of a test are new, so any etcd will do for those.
  * <li>It never leaves that store by itself, because no rule can tell a restored store from an old copy. An operator
  *     sends it to another by writing a later generation of the id there. It goes once no member serves its own.
  * </ol>
@@ -23,7 +23,6 @@ import java.util.function.BiConsumer;
 final class StoreChoice {
     private final StoreKey key;
     private final EtcdOptions options;
-    private final BiConsumer<Member, ByteString> writeId;
     private final BiConsumer<String, String> log;
     /** Later generations that our store has outlived. They are left over, and no stall may send the node there. */
     private final Set<Contents> outlived = new HashSet<>();
@@ -33,12 +32,9 @@ final class StoreChoice {
     /** Our store, and the newest revision that it has shown. A member that shows an older one later has lost data. */
     record Seen(Contents store, long revision) {}
 
-    /** @param writeId gives a member an id, unless it has one; an {@link #update} follows */
-    StoreChoice(StoreKey key, EtcdOptions options, BiConsumer<Member, ByteString> writeId,
-            BiConsumer<String, String> log) {
+    StoreChoice(StoreKey key, EtcdOptions options, BiConsumer<String, String> log) {
         this.key = key;
         this.options = options;
-        this.writeId = writeId;
         this.log = log;
     }
 
@@ -90,7 +86,7 @@ final class StoreChoice {
         if (ours().hasId()) {
             successor(members).ifPresent(next -> move(next, members));
             reportRefusals(members);
-        } else if (!isWaiting) {
+        } else if (!ours().isKnown() && !isWaiting) {
             start(members);
         }
     }
@@ -99,16 +95,15 @@ final class StoreChoice {
         List<Member> serving = members.stream().filter(Member::serves).toList();
         Vote vote = new Vote(options.members(), members);
         @Safeguard("a node starts on the store of the majority")
-        boolean needsVote = !options.erase(); // the keys of a test are new, so any etcd will do
-        Optional<Contents> elected = serving.stream().map(Member::contents)
-                .filter(contents -> !needsVote || vote.elects(contents)).findFirst();
-        if (elected.isEmpty()) {
-            serving.forEach(this::reportMinority);
-        } else if (elected.get().hasId()) {
-            take(elected.get(), members);
+        boolean needsVote = !options.erase();
+        Optional<Member> elected = serving.stream()
+                .filter(member -> !needsVote || vote.elects(member.contents())).findFirst();
+        if (elected.isPresent() && (elected.get().contents().hasId() || options.erase())) {
+            take(elected.get().contents(), members);
+        } else if (elected.isPresent() && serving.stream().map(Member::contents).noneMatch(Contents::hasId)) {
+            offerToFound(elected.get());
         } else {
-            // Members of one cluster keep the first of these ids, and a wiped member with their cluster id its own.
-            holders(elected.get(), members).forEach(member -> writeId.accept(member, Contents.newId()));
+            serving.forEach(this::reportMinority);
         }
     }
 
@@ -126,17 +121,23 @@ final class StoreChoice {
 
     /** Expects the median of the members' revisions, so that a single clone decides nothing. */
     private void take(Contents store, Collection<Member> members) {
-        List<Long> revisions = holders(store, members).stream().map(Member::revision).sorted().toList();
+        List<Long> revisions = members.stream().filter(member -> member.serves(store)).map(Member::revision).sorted()
+                .toList();
         seen = new Seen(store, revisions.get(revisions.size() / 2));
     }
 
-    private static List<Member> holders(Contents store, Collection<Member> members) {
-        return members.stream().filter(member -> member.serves(store)).toList();
+    private void offerToFound(Member member) {
+        String password = options.user() == null ? "" : " export the user's password as ETCDCTL_PASSWORD, and";
+        log.accept("etcd no counter", "This node waits, because it has found no counter under the prefix "
+                + options.prefix() + " in etcd at " + member + ". Check whether --cluster or --store is mistyped. If "
+                + "etcd has lost its data, restore it, and restart no other daemon. Only to start a new counter, or to "
+                + "upgrade one of 1.3.0 or earlier," + password + " run: " + key.foundingCommand(member.etcdctl()));
     }
 
     private void reportMinority(Member member) {
-        log.accept("etcd waiting " + member, "This node waits until more than half of --store serve one store. etcd at "
-                + member + " holds " + member.contents() + ". If the others are gone for good, take them off --store.");
+        log.accept("etcd waiting " + member, "This node waits until more than half of --store serve one store id. etcd "
+                + "at " + member + " holds " + member.contents() + ". If the others are gone for good, take them off "
+                + "--store.");
     }
 
     private void reportRefusals(Collection<Member> members) {

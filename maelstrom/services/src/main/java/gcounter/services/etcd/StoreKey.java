@@ -2,13 +2,15 @@ package gcounter.services.etcd;
 
 import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import java.security.SecureRandom;
 
-/** The key that holds the store id, and the transactions that read, create and compare it. Immutable. */
+/** The key that holds the store id, and the transactions that read and compare it. Immutable. */
 final class StoreKey {
     private final ByteString key;
     private final TxnRequest probe;
@@ -24,14 +26,17 @@ final class StoreKey {
         return probe;
     }
 
-    /** Writes the id unless there is one, and then reads what a probe reads. */
-    TxnRequest create(ByteString id) {
-        return TxnRequest.newBuilder().addCompare(EtcdCall.absent(key))
-                .addSuccess(EtcdCall.put(key, id, KeyLeases.NONE))
-                .addAllSuccess(probe.getSuccessList()).addAllFailure(probe.getSuccessList()).build();
+    /**
+     * Returns a command line that writes a random id unless there is one. It has no quotation marks or backslashes,
+     * because the log would escape them.
+     */
+    String foundingCommand(String etcdctl) {
+        String id = Long.toHexString(new SecureRandom().nextLong());
+        return "{ echo 'version(`" + this + "`) = `0`'; echo; echo put " + this + " " + id + "; echo; echo; } | "
+                + etcdctl + " txn";
     }
 
-    /** Reads the answer to {@link #probe} or {@link #create}. */
+    /** Reads the answer to {@link #probe}. */
     static Contents contents(TxnResponse answer) {
         return new Contents(answer.getHeader().getClusterId(), lastRead(answer).getValue());
     }
@@ -40,21 +45,22 @@ final class StoreKey {
      * Makes the id a condition of a transaction, which then reads the id if it fails. An enclosing transaction would be
      * simpler, but etcd sends nested reads through its log, and does not hold nested puts against its quota.
      */
-    TxnRequest guard(TxnRequest transaction, ByteString id) {
-        TxnRequest.Builder guarded = transaction.toBuilder().addCompare(EtcdCall.holds(key, id));
+    TxnRequest guard(TxnRequest transaction, Contents store) {
+        boolean isOfATest = store.isKnown() && !store.hasId();
+        Compare isOurs = isOfATest ? EtcdCall.absent(key) : EtcdCall.holds(key, store.id());
+        TxnRequest.Builder guarded = transaction.toBuilder().addCompare(isOurs);
         for (RequestOp.Builder otherwise : guarded.getFailureBuilderList()) {
             if (otherwise.hasRequestTxn()) {
-                otherwise.setRequestTxn(guard(otherwise.getRequestTxn(), id));
+                otherwise.setRequestTxn(guard(otherwise.getRequestTxn(), store));
             }
         }
         return guarded.addFailure(EtcdCall.range(key)).build();
     }
 
     /** Returns whether a guarded transaction has changed nothing, because the member lacks the id. */
-    static boolean wasStopped(TxnResponse answer, ByteString id) {
-        KeyValue found = lastRead(answer);
-        boolean hasId = found.getModRevision() != 0 && found.getValue().equals(id);
-        return !answer.getSucceeded() && answer.getResponsesCount() > 0 && !hasId;
+    static boolean wasStopped(TxnResponse answer, Contents store) {
+        boolean isOurs = store.isKnown() && lastRead(answer).getValue().equals(store.id());
+        return !answer.getSucceeded() && answer.getResponsesCount() > 0 && !isOurs;
     }
 
     /** Returns what a transaction's last operation has read; the default instance if that is nothing. */

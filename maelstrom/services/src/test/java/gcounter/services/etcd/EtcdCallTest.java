@@ -25,7 +25,8 @@ class EtcdCallTest {
         }
         EtcdCall call = new EtcdCall(ByteString.copyFromUtf8(prefix + "seq-kv/"),
                 ByteString.copyFromUtf8(prefix + "keys/"), KeyValueRequest.of(cas), Long.MAX_VALUE);
-        TxnRequest sent = new StoreKey(prefix).guard(call.transaction(Long.MAX_VALUE), ByteString.copyFromUtf8("id"));
+        Contents store = new Contents(1, ByteString.copyFromUtf8("id"));
+        TxnRequest sent = new StoreKey(prefix).guard(call.transaction(Long.MAX_VALUE), store);
 
         String advice = EtcdError.ALL.get("request is too large").advice();
 

@@ -35,6 +35,9 @@ class EtcdIT {
     }
 
     private EtcdStore store(EtcdMembers members, String prefix, boolean erase, Duration timeout) {
+        if (!erase) {
+            members.found(prefix);
+        }
         return new EtcdStore(new EtcdOptions(members.uris(), prefix, timeout, erase), asker.waker(),
                 (kind, sentence) -> { });
     }
@@ -139,7 +142,7 @@ class EtcdIT {
                 EtcdMembers other = new EtcdMembers(1, Files.createDirectory(directory.resolve("other")));
                 EtcdStore store = new EtcdStore(new EtcdOptions(List.of(ours.uris().get(0), other.uris().get(0)), "a/",
                         Duration.ofSeconds(30), false), asker.waker(), (kind, sentence) -> log.add(sentence))) {
-            ours.put("a/store-id", "ours"); // between two empty ones, the client would not choose
+            ours.found("a/");
             asker.ask(store, "n0", "seq-kv", write);
             ours.kill(0);
 
@@ -164,6 +167,7 @@ class EtcdIT {
         try (EtcdMembers members = new EtcdMembers(1, directory);
                 EtcdStore store = new EtcdStore(new EtcdOptions(members.uris(), "a/", Duration.ofMinutes(5), false),
                         asker.waker(), (kind, sentence) -> log.add(sentence))) {
+            members.found("a/");
             asker.ask(store, "n0", "seq-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
             members.put("a/store-id", "another");
 

@@ -41,6 +41,7 @@ class EtcdKeysIT {
     }
 
     private EtcdStore store(EtcdMembers members, Asker to, Duration retention) {
+        members.found("c/");
         return new EtcdStore(new EtcdOptions(members.uris(), "c/", Duration.ofSeconds(30), false, retention,
                 Credentials.NONE, null, null), to.waker(), (kind, sentence) -> told.add(sentence));
     }

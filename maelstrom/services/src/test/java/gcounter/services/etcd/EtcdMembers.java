@@ -38,7 +38,7 @@ public final class EtcdMembers implements Closeable {
     static final int MOST_AT_ONCE = 128;
 
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
-    /** For the store id of its own clients. It sorts after the keys of all tests. */
+    /** The prefix of its own clients. It sorts after the keys of all tests. */
     private static final String OWN_PREFIX = "~/";
     private static final String SNAPSHOT = "snapshot.db";
 
@@ -118,13 +118,13 @@ public final class EtcdMembers implements Closeable {
                 .collect(Collectors.joining(","));
     }
 
-    /** The options for a client of these members. */
+    /** The options for a client of these members that needs no store id. */
     EtcdOptions options(String prefix) {
         return options(uris(), prefix);
     }
 
     private EtcdOptions options(List<URI> members, String prefix) {
-        return new EtcdOptions(members, prefix, Duration.ofSeconds(5), false, EtcdOptions.DEFAULT_RETENTION,
+        return new EtcdOptions(members, prefix, Duration.ofSeconds(5), true, EtcdOptions.DEFAULT_RETENTION,
                 credentials == null ? Credentials.NONE : credentials, null, null);
     }
 
@@ -174,6 +174,11 @@ public final class EtcdMembers implements Closeable {
     public long keys() {
         return ask(0, KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(FIRST_KEY)
                 .setRangeEnd(ByteString.copyFromUtf8(OWN_PREFIX)).setCountOnly(true).build()).getCount();
+    }
+
+    /** Starts a counter under this prefix, as an operator does. */
+    public void found(String prefix) {
+        put(prefix + "store-id", Integer.toHexString(clientPorts.getFirst()));
     }
 
     /** Writes a key as its bytes are. */

@@ -60,6 +60,7 @@ class EtcdSecurityIT {
         Credentials own = authority.issue("client");
         try (EtcdMembers members = new EtcdMembers(3, directory, authority.issue("etcd"));
                 EtcdStore store = store(options(members, own.authority(), own.certificate(), own.key()))) {
+            members.found("a/");
             assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
             assertThat(EtcdStore.problem(options(members, own.authority(), null, null)))
                     .as("without a certificate").isNotNull();
@@ -79,6 +80,7 @@ class EtcdSecurityIT {
         try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"));
                 EtcdStore store = store(options(members, authority.certificate(), stranger.certificate(),
                         stranger.key()))) {
+            members.found("a/");
             assertThat(asker.ask(store, "n0", "lin-kv", WRITE, Await.DEADLINE_MILLIS, () -> !told.isEmpty())).isNull();
             Files.move(known.certificate(), stranger.certificate(), StandardCopyOption.REPLACE_EXISTING);
             Files.move(known.key(), stranger.key(), StandardCopyOption.REPLACE_EXISTING);
@@ -106,6 +108,7 @@ class EtcdSecurityIT {
     void logsInOnceAuthenticationIsOnAndAgainWhenTheTokenIsForgotten() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory, null, "--bcrypt-cost", "4");
                 EtcdStore store = store(options(members, "secret"))) {
+            members.found("a/");
             assertThat(write(store)).as("while authentication is off").hasToString("{\"type\":\"write_ok\"}");
             createRoot(members);
             enable(members);
@@ -124,6 +127,7 @@ class EtcdSecurityIT {
         try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"), "--bcrypt-cost", "4");
                 EtcdStore store = store(new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30), false,
                         EtcdOptions.DEFAULT_RETENTION, authority.issue("n0"), "root", () -> "secret"))) {
+            members.found("a/");
             assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
             createRoot(members);
             enable(members);
@@ -139,6 +143,7 @@ class EtcdSecurityIT {
         try (EtcdMembers members = new EtcdMembers(1, directory, null, "--bcrypt-cost", "4", "--auth-token",
                 "jwt,sign-method=RS256,ttl=10m,pub-key=" + directory.resolve("jwt.pub") + ",priv-key="
                         + directory.resolve("jwt.key"))) {
+            members.found("a/");
             createRoot(members);
             enable(members);
             try (EtcdStore store = store(options(members, "secret"));

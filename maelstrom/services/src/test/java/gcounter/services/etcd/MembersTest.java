@@ -236,16 +236,44 @@ class MembersTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NOTHING", "SLOTS"})
-    void createsTheIdInSilenceAndStaysWithTheFirstMember(Data before) {
+    void writesNothingUntilAnOperatorStartsTheCounter(Data before) {
         Cluster first = cluster(OUR_CLUSTER, before);
+        long revision = first.data().revision();
         connect(3);
-        servers.forEach(server -> server.cluster = first);
+        restart(0, 3, first);
 
-        assertThat(load(10_000)).hasSize(100);
+        assertThat(load(60_000)).isEmpty();
+        assertThat(first.data().revision()).isEqualTo(revision);
+        assertThat(log).isNotEmpty().allMatch(line -> line.contains("no counter under the prefix p/"));
 
-        assertThat(first.data().get(ID_KEY)).matches("\\w+");
-        assertThat(servers).extracting(server -> server.transactions).containsExactly(100, 0, 0);
-        assertThat(log).isEmpty();
+        first.data().put(ID_KEY, ID);
+
+        assertServedBy(first);
+        assertThat(servers.subList(1, 3)).allMatch(server -> server.transactions == 0);
+    }
+
+    /** Its guard must stop the call that was sent only to get the reason of a refusal. */
+    @Test
+    void writesNothingToAnEmptyEtcdThatBeginsToAcceptItsPassword() {
+        Cluster empty = cluster(OUR_CLUSTER, Data.NOTHING);
+        connect(Layout.ONE_ADDRESS, Security.LOGIN, 1, 1, new Random(1));
+        restart(0, 1, empty);
+        servers.getFirst().rejectsThePassword = true;
+        load(RECOVERY);
+
+        servers.getFirst().rejectsThePassword = false;
+
+        assertThat(load(RECOVERY)).isEmpty();
+        assertThat(empty.data().get(SLOT)).isNull();
+    }
+
+    @Test
+    void aStartingClientLeavesAnEmptyMemberBehindABalancer() {
+        connect(1);
+        Server empty = new Server("192.0.2.8", cluster(OTHER_CLUSTER, Data.NOTHING), 1);
+        servers.getFirst().balanced.addAll(List.of(empty, new Server("192.0.2.9", ours, 1)));
+
+        assertServedBy(ours);
     }
 
     @ParameterizedTest
@@ -316,20 +344,17 @@ class MembersTest {
         assertThat(log).noneMatch(line -> line.contains("is refused"));
     }
 
-    /** Another node was restarted at the emptied etcd, and the operator has overwritten the id that it created. */
-    @Test
-    void followsAGenerationOfAnotherStemOnlyInItsOwnCluster() {
+    @ParameterizedTest
+    @ValueSource(longs = {OUR_CLUSTER, OTHER_CLUSTER})
+    void followsNoGenerationOfAnotherStem(long clusterId) {
         connect(1);
         load(2000);
-        Cluster foreign = cluster(OTHER_CLUSTER, Data.NOTHING);
+        Cluster foreign = cluster(clusterId, Data.NOTHING);
         foreign.data().put(ID_KEY, FOREIGN_ID + ".1");
+
         restart(0, 1, foreign);
+
         assertThat(load(SILENCE)).isEmpty();
-
-        restart(0, 1, ours);
-        ours.data().put(ID_KEY, FOREIGN_ID + ".1");
-
-        assertServedBy(ours);
     }
 
     @Test
@@ -372,25 +397,29 @@ class MembersTest {
         assertThat(client.refusedMembers()).isEqualTo(2);
     }
 
-    /** Each letter is a name: our store, an old copy, an empty etcd, or a dead address. */
+    /** Each letter is a name: our store, an old copy, an empty etcd, or a dead address. Capitals are one member. */
     @ParameterizedTest
-    @CsvSource({"o, true", "o-, true", "oo-, true", "oo--, true", "coo, true", "eoo, true", "eeoo, true", "e, true",
-        "ee-, true", "o--, false", "oc, false", "oc-, false", "oocc, false", "e-, false", "e--, false", "oe-, false"})
-    void startsOnlyOnTheStoreOfTheMajority(String names, boolean starts) {
+    @CsvSource({"o, starts", "o-, starts", "oo-, starts", "oo--, starts", "coo, starts", "eoo, starts", "eeoo, starts",
+        "CCoo, starts", "e, no counter", "ee-, no counter", "o--, half", "oc, half", "oc-, half", "oocc, half",
+        "CCo, half", "e-, half", "e--, half", "oe-, half", "eeo, half"})
+    void startsOnlyOnTheStoreOfTheMajority(String names, String outcome) {
         Cluster copy = cluster(OTHER_CLUSTER, Data.OURS);
         Cluster empty = cluster(OTHER_CLUSTER + 1, Data.NOTHING);
         connect(names.length());
         for (int i = 0; i < names.length(); i++) {
-            servers.get(i).isDead = names.charAt(i) == '-';
-            servers.get(i).cluster = Map.of('c', copy, 'e', empty).getOrDefault(names.charAt(i), ours);
+            char name = names.charAt(i);
+            servers.get(i).isDead = name == '-';
+            servers.get(i).id = Character.isUpperCase(name) ? name : i;
+            servers.get(i).cluster = Map.of('c', copy, 'e', empty).getOrDefault(Character.toLowerCase(name), ours);
         }
 
-        if (starts) {
-            assertServedBy(names.contains("o") ? ours : empty);
+        if (outcome.equals("starts")) {
+            assertServedBy(ours);
         } else {
             assertThat(load(30_000)).isEmpty();
-            assertThat(empty.data().get(ID_KEY)).isNull();
-            assertThat(log).anyMatch(line -> line.startsWith("This node waits until more than half of --store"));
+            assertThat(log).anyMatch(line -> line.contains(outcome));
+            assertThat(log.stream().anyMatch(line -> line.contains("etcdctl"))).as("an offer to found")
+                    .isEqualTo(outcome.equals("no counter"));
         }
     }
 
@@ -457,12 +486,10 @@ class MembersTest {
         assertThat(load(3000)).hasSize(30);
     }
 
-    /** A wiped founder has our cluster id. In an upgrade, our store has no id yet. */
+    /** A wiped founder has our cluster id. */
     @ParameterizedTest
-    @CsvSource({"0xC1, OURS, false", "0xC1, OURS, true", "0xF0, OURS, false", "0xF0, OURS, true", "0xC1, SLOTS, false",
-        "0xC1, SLOTS, true", "0xF0, NOTHING, false"})
-    void aWipedMemberLosesEvenIfItIsUpFirst(long wipedId, Data held, boolean isUpFirst) {
-        Cluster real = cluster(OUR_CLUSTER, held);
+    @CsvSource({"0xC1, false", "0xC1, true", "0xF0, false", "0xF0, true"})
+    void aWipedMemberLosesEvenIfItIsUpFirst(long wipedId, boolean isUpFirst) {
         connect(3);
         servers.forEach(server -> server.isDead = true);
         restart(0, 1, cluster(wipedId, Data.NOTHING));
@@ -470,9 +497,9 @@ class MembersTest {
             assertThat(load(10_000)).isEmpty();
         }
 
-        restart(1, 3, real);
+        restart(1, 3, ours);
 
-        assertServedBy(real);
+        assertServedBy(ours);
         assertThat(servers.get(0).transactions).isZero();
     }
 

@@ -334,7 +334,7 @@ final class RestoreSimulation {
         checkTheStore();
     }
 
-    /** Whether this process, which had its totals before the restore, is still its node's only one, and is not paused. */
+    /** Whether this process, which had its totals before the restore, is still its node's only one, and runs. */
     private boolean isKeptBy(Process keeper, String node) {
         return keeper != null && running(node).equals(List.of(keeper)) && !keeper.daemon.isPaused();
     }

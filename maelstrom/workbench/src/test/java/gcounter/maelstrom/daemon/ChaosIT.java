@@ -59,6 +59,7 @@ class ChaosIT {
             toPeers.add(new Wire(nodes.get("n" + i)));
         }
         try (EtcdMembers members = new EtcdMembers(NODES, directory)) {
+            members.found("gcounter/");
             for (int i = 0; i < NODES; i++) {
                 DaemonProcess daemon = new DaemonProcess("n" + i, directory, arguments(authority, i, members));
                 daemons.add(daemon);

@@ -112,6 +112,12 @@ class ClusterPageIT {
         onOne(pages.take(SET_UP, "openssl"));
         onEach(pages.take(SET_UP, "start_etcd"));
         onOne(pages.take(SET_UP, "auth enable"));
+        onEach(repeated("grep -q 'no counter' gcounter-$ME.log"));
+        String start = pages.take(SET_UP, "new_counter");
+        onOne(start);
+        String id = onOne("ctl get gcounter/store-id");
+        assertThat(onOne(start)).contains("FAILURE");
+        assertThat(onOne("ctl get gcounter/store-id")).isEqualTo(id);
 
         assertCountsExactly();
         String asClient = "etcdctl --endpoints https://$HERE:2379 --cacert ca.pem --cert client.pem --key client.key";
