@@ -35,10 +35,14 @@ record Contents(long cluster, ByteString id) {
         return id.toStringUtf8().replaceFirst("\\..*", "");
     }
 
-    /** Returns whether an operator has declared that these contents replace that store. */
+    /**
+     * Returns whether an operator has declared that these contents replace that store. Within one cluster of etcd the
+     * stem may differ, because the operator may overwrite a counter that was started there by mistake.
+     */
     @Safeguard("a node leaves its store only for a later generation")
     boolean succeeds(Contents store) {
-        return stem().equals(store.stem()) && generation() > store.generation();
+        boolean isRelated = stem().equals(store.stem()) || cluster == store.cluster;
+        return isRelated && generation() > store.generation();
     }
 
     /** Returns the id with which those contents would succeed these, also for the nodes that use them already. */

@@ -344,17 +344,20 @@ class MembersTest {
         assertThat(log).noneMatch(line -> line.contains("is refused"));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {OUR_CLUSTER, OTHER_CLUSTER})
-    void followsNoGenerationOfAnotherStem(long clusterId) {
+    /** The operator has started our counter by mistake, and overwrites its id as the log of an older node says. */
+    @Test
+    void followsAGenerationOfAnotherStemOnlyInItsOwnCluster() {
         connect(1);
         load(2000);
-        Cluster foreign = cluster(clusterId, Data.NOTHING);
+        Cluster foreign = cluster(OTHER_CLUSTER, Data.NOTHING);
         foreign.data().put(ID_KEY, FOREIGN_ID + ".1");
-
         restart(0, 1, foreign);
-
         assertThat(load(SILENCE)).isEmpty();
+
+        restart(0, 1, ours);
+        ours.data().put(ID_KEY, FOREIGN_ID + ".1");
+
+        assertServedBy(ours);
     }
 
     @Test
