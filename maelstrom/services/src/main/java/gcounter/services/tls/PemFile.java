@@ -11,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,18 +38,18 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
  * <p>All errors are clauses that name the file.
  */
 final class PemFile {
-    /** A block may be indented, be joined to the one before it by cat, or follow the mark of a comment. */
-    private static final Pattern BLOCK = Pattern.compile("(?ms)(?:^|\\G)[\\h\uFEFF]*+(?<comment>[#;/][#;/\\h]*+)?"
+    /** A block may be indented, or be joined to the one before it by cat. */
+    private static final Pattern BLOCK = Pattern.compile("(?ms)(?:^|\\G)[\\h\uFEFF]*+"
             + "(?<begin>-----BEGIN (?<label>[^-\r\n]+)-----)(?<body>(?:(?!-----(?:BEGIN|END) ).)*+)"
             + "(?<end>-----END \\k<label>-----)");
-    /** What is left of a block that does not match: a first line with Base64 after it, or a last line. */
-    private static final Pattern REMAINS =
-            Pattern.compile("(?m)BEGIN [A-Z0-9 ]+-[^\\w]*+[A-Za-z0-9+/]{32}|^\\h*-+END [A-Z0-9 ]+-");
+    /** A line that is not a comment, with the start of a certificate in Base64. */
+    private static final Pattern ENCODED = Pattern.compile("(?m)^(?![\\h\uFEFF]*[#;/]).*MI[A-Za-z0-9+/]{38}");
     private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE");
     /** Blocks that change whom openssl trusts, each with a remedy. To ignore them would surprise the operator. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
             "TRUSTED CERTIFICATE", "write it as a plain certificate, with openssl x509",
             "PKCS7", "write its certificates one by one, with openssl pkcs7 -print_certs",
+            "CMS", "write its certificates one by one, with openssl cms -certsout",
             "X509 CRL", "remove it, and change the authority to revoke a certificate");
 
     private final Path file;
@@ -63,27 +64,12 @@ final class PemFile {
         } catch (IOException e) {
             throw new IOException("'" + file + "' can't be read: " + e.getMessage(), e);
         }
-        requireWholeBlocks();
-    }
-
-    private void requireWholeBlocks() throws IOException {
-        String outside = BLOCK.matcher(text).replaceAll(block -> block.group().replaceAll("\\V", ""));
-        Matcher remains = REMAINS.matcher(outside);
-        if (remains.find()) {
-            long line = outside.substring(0, remains.start() + 1).lines().count();
-            throw new IOException("'" + file + "' has a damaged block in line " + line + ": its -----BEGIN and its "
-                    + "-----END each have to start a line. Mend the block, or delete it");
-        }
     }
 
     /** The certificates, in the order of the file; at least one. */
     List<X509Certificate> certificates() throws IOException {
-        List<MatchResult> unsupported = blocks(UNSUPPORTED::containsKey);
-        if (!unsupported.isEmpty()) {
-            String label = unsupported.getFirst().group("label");
-            throw new IOException("'" + file + "' holds a block " + label + ", which this program does not support: "
-                    + UNSUPPORTED.get(label));
-        }
+        requireSupportedBlocks();
+        requireWholeBlocks();
         List<X509Certificate> certificates = new ArrayList<>();
         for (Object block : parse("certificate", CERTIFICATES::contains, PEMParser.TYPE_CERTIFICATE)) {
             try {
@@ -93,6 +79,27 @@ final class PemFile {
             }
         }
         return certificates;
+    }
+
+    private void requireSupportedBlocks() throws IOException {
+        List<MatchResult> unsupported = blocks(UNSUPPORTED::containsKey);
+        if (!unsupported.isEmpty()) {
+            String label = label(unsupported.getFirst());
+            throw new IOException("'" + file + "' holds a block " + label + ", which this program does not support: "
+                    + UNSUPPORTED.get(label));
+        }
+    }
+
+    private void requireWholeBlocks() throws IOException {
+        String outside = BLOCK.matcher(text).replaceAll(block -> block.group().replaceAll("\\V", ""))
+                .replace("\0", ""); // of a part that was appended in UTF-16
+        Matcher encoded = ENCODED.matcher(outside);
+        if (encoded.find()) {
+            long line = outside.substring(0, encoded.end()).lines().count();
+            throw new IOException("'" + file + "' has a damaged block at line " + line + ": its -----BEGIN and its "
+                    + "-----END each have to start a line, in the encoding of the whole file. Mend the block, delete "
+                    + "it, or put # before each of its lines");
+        }
     }
 
     /**
@@ -124,8 +131,11 @@ final class PemFile {
     }
 
     private List<MatchResult> blocks(Predicate<String> isWanted) {
-        return BLOCK.matcher(text).results()
-                .filter(block -> block.group("comment") == null && isWanted.test(block.group("label"))).toList();
+        return BLOCK.matcher(text).results().filter(block -> isWanted.test(label(block))).toList();
+    }
+
+    private static String label(MatchResult block) {
+        return block.group("label").toUpperCase(Locale.ROOT);
     }
 
     /** Parses the blocks with the wanted labels; at least one. The parser would fail on others that it meets. */

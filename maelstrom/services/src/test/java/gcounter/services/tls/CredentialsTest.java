@@ -146,12 +146,18 @@ class CredentialsTest {
         assertThat(new PemFile(file).certificates()).hasSize(2);
     }
 
-    /** In each bundle, FIRST and LAST stand for a certificate's first and last line, and BODY for the others. */
+    /** FIRST, BODY and LAST stand for the lines of a certificate, and WIDE for all of it in UTF-16. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             FIRST~BODY~LAST                  | 2
             -----BEGIN X509 CERTIFICATE-----~BODY~-----END X509 CERTIFICATE----- | 2
-            ; FIRST~BODY~LAST                | 1
+            ; old: FIRST~; COMMENTED~; LAST  | 1
+            ---END CORPORATE ROOTS---        | 1
+            ;;;;FIRST~BODY~LAST              | damaged block
+            —–BEGIN CERTIFICATE—–~BODY~—–END CERTIFICATE—– | damaged block
+            WIDE                             | damaged block
+            -----BEGIN Certificate-----~BODY~-----END Certificate----- | is damaged
+            -----BEGIN CMS-----~BODY~-----END CMS-----           | openssl cms
             from FIRST to LAST               | 1
             IssuedFIRST~BODY~LAST            | damaged block
             ; IssuedFIRST~BODY~LAST          | damaged block
@@ -165,8 +171,10 @@ class CredentialsTest {
             """)
     void usesEachBlockThatIsNotCommentedOutOrRefusesTheFile(String layout, String outcome) throws Exception {
         String whole = Files.readString(good.authority());
+        String body = whole.replaceAll("--.*", "").strip();
         String other = layout.replace("~", "\n").replace("FIRST", "-----BEGIN CERTIFICATE-----")
-                .replace("LAST", "-----END CERTIFICATE-----").replace("BODY", whole.replaceAll("--.*", "").strip());
+                .replace("LAST", "-----END CERTIFICATE-----").replace("WIDE", String.join("\0", whole.split("", -1)))
+                .replace("COMMENTED", body.replace("\n", "\n; ")).replace("BODY", body);
 
         for (String bundle : List.of(whole + other, other + "\n" + whole)) {
             Path file = Files.writeString(directory.resolve("bundle.pem"), bundle);
