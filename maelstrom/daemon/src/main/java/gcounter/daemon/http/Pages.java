@@ -45,7 +45,8 @@ record Pages(Supplier<Figures> snapshot, BooleanSupplier isStalled, Metrics metr
             return "the node is about to end";
         }
         if (!figures.open()) {
-            return "the node has not claimed its slot in the store, or has lost it";
+            String cause = figures.storeProblem() == null ? "" : "; " + figures.storeProblem();
+            return "the node has not claimed its slot in the store, or has lost it" + cause;
         }
         return figures.storeProblem();
     }

@@ -53,7 +53,8 @@ public record Figures(String node, String store, boolean draining, boolean open,
         SeqKv kv = flusher.store();
         long keyPause = store.closedSeconds();
         boolean isLapsed = store.term() == Term.LAPSED && keyPause == 0; // in a pause, no other node takes keys either
-        String storeProblem = isLapsed ? Term.WHILE_LAPSED : StoreWatch.problem(kv, outbox.recentAdds());
+        String storeProblem = store.lacksCounter() ? StoreState.NO_COUNTER
+                : isLapsed ? Term.WHILE_LAPSED : StoreWatch.problem(kv, outbox.recentAdds());
         return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem, kv.waited(),
                 kv.errors(), store.size(), store.refusedMembers(), keyPause, totals, flusher.stats(),
                 keyedAdds.repeated(), outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(),

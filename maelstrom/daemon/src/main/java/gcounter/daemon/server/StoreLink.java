@@ -67,6 +67,11 @@ public final class StoreLink implements StoreState {
     }
 
     @Override
+    public boolean lacksCounter() {
+        return backend instanceof EtcdStore etcd && etcd.lacksCounter();
+    }
+
+    @Override
     public boolean lacksGeneration() {
         return backend instanceof EtcdStore etcd && etcd.lacksGeneration();
     }

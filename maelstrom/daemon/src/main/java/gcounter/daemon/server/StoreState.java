@@ -5,6 +5,12 @@ import gcounter.services.etcd.StoreSize;
 
 /** What is known of the store just now, for the handlers and the metrics. Any thread. */
 public interface StoreState {
+    /** Explains {@link #lacksCounter} to a client. */
+    String NO_COUNTER = "this node has found no counter in etcd (its log says what to do)";
+
+    /** Whether the node waits, because etcd has no store id under its prefix. */
+    boolean lacksCounter();
+
     /** Whether the store can take more keys of adds. Etcd enforces its own quota. */
     boolean hasRoomForKeys();
 

@@ -55,7 +55,7 @@ public final class StoreWatch implements Runnable {
     public void run() {
         recentAdds.tick();
         String problem = problem(store, recentAdds);
-        if (problem != null && !state.awaitsOtherNodes()) {
+        if (problem != null && !state.awaitsOtherNodes() && !state.lacksCounter()) {
             log.limited("progress", "The node retries without progress, and is not ready.", "reason", problem);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
+import gcounter.daemon.server.StoreState;
 import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.testkit.Await;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +50,10 @@ class StoredKeysIT {
     private HttpResponse<String> post(URI address, String body) throws IOException, InterruptedException {
         return client.send(HttpRequest.newBuilder(address).header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
+    }
+
+    private HttpResponse<String> get(URI address) throws IOException, InterruptedException {
+        return client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
     }
 
     /** Returns the end of {@code keys-complete} in the etcd that gave this answer. */
@@ -91,15 +97,18 @@ class StoredKeysIT {
 
     private void awaitReady(HostAndPort address, DaemonProcess daemon) throws IOException, InterruptedException {
         daemon.awaitListening(address);
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/readyz")).build();
-        Await.until("a ready daemon", () -> client.send(request, BodyHandlers.discarding()).statusCode() == 200,
-                daemon::log);
+        URI readiness = URI.create("http://" + address + "/readyz");
+        Await.until("a ready daemon", () -> get(readiness).statusCode() == 200, daemon::log);
     }
 
-    /** Runs it again with another id, which must change nothing. */
-    private static void runTheLoggedCommand(DaemonProcess daemon) throws IOException, InterruptedException {
+    private static void assertRefused(HttpResponse<String> response) {
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).contains(StoreState.NO_COUNTER);
+    }
+
+    /** The second run has another id, and must change nothing. */
+    private static void runTwice(MatchResult offer) throws IOException, InterruptedException {
         Needs.program("etcdctl");
-        Matcher offer = Await.value("the command", () -> FOUNDING.matcher(daemon.log()), Matcher::find);
         String again = offer.group().replace(offer.group(1), "other");
         Process shell = new ProcessBuilder("sh", "-c", offer.group() + "; " + again).redirectErrorStream(true).start();
 
@@ -125,14 +134,18 @@ class StoredKeysIT {
             try {
                 URI adds = URI.create("http://" + address + "/v1/counter/add");
                 if (release.compareTo(Release.ACE35CF0) < 0) {
-                    runTheLoggedCommand(daemon);
+                    Matcher offer = Await.value("the command", () -> FOUNDING.matcher(daemon.log()), Matcher::find);
+                    assertRefused(post(adds, "{\"delta\":1,\"key\":\"early\"}"));
+                    assertRefused(post(adds, "{\"delta\":1}"));
+                    assertRefused(get(adds.resolve("/v1/counter")));
+                    assertRefused(get(adds.resolve("/readyz")));
+                    runTwice(offer);
                 }
                 awaitReady(address, daemon);
                 assertThat(post(adds, "{\"delta\":4,\"key\":\"invoice-n1\"}").body()).isEqualTo("{\"added\":4}");
                 assertThat(post(adds, "{\"delta\":5,\"key\":\"invoice-n0\"}").statusCode()).isEqualTo(422);
                 assertThat(post(adds, "{\"delta\":2}").body()).isEqualTo("{\"added\":2}");
-                HttpRequest read = HttpRequest.newBuilder(adds.resolve("/v1/counter?read=fresh")).build();
-                assertThat(client.send(read, BodyHandlers.ofString()).body())
+                assertThat(get(adds.resolve("/v1/counter?read=fresh")).body())
                         .isEqualTo("{\"value\":" + (stored + 2) + "}");
                 assertThat(daemon.stop()).isZero();
                 assertStoreId(release, members);

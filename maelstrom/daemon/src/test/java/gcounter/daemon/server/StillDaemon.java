@@ -192,6 +192,11 @@ public final class StillDaemon {
         }
 
         @Override
+        public boolean lacksCounter() {
+            return false;
+        }
+
+        @Override
         public boolean lacksGeneration() {
             return lacksGeneration;
         }

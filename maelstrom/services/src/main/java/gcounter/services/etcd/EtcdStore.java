@@ -79,6 +79,11 @@ public final class EtcdStore implements Backend {
         return recovery.awaitsOtherNodes();
     }
 
+    /** See {@link StoreChoice#lacksCounter}. Any thread. */
+    public boolean lacksCounter() {
+        return client.lacksCounter();
+    }
+
     /** See {@link Recovery#lacksGeneration}. Any thread. */
     public boolean lacksGeneration() {
         return recovery.lacksGeneration();
@@ -99,7 +104,7 @@ public final class EtcdStore implements Backend {
         return client.refusedMembers();
     }
 
-    /** Returns {@link StoreName#UNKNOWN} until etcd has answered. Any thread. */
+    /** Returns {@link StoreName#UNKNOWN} until it has found a store id. Any thread. */
     public StoreName name() {
         return client.store().name();
     }

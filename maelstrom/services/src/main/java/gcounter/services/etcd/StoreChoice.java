@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Decides where the counter's store is. For the client's thread, except for {@link #ours} and {@link #refusedMembers}.
+ * Decides where the counter's store is. For the client's thread, except where noted.
  *
  * <ol>
  * <li>A starting node takes the store that wins the {@link Vote}, once an operator has given it an id. No rule can tell
@@ -28,6 +28,7 @@ final class StoreChoice {
     private final Set<Contents> outlived = new HashSet<>();
     private volatile Seen seen = new Seen(Contents.UNKNOWN, 0);
     private volatile long refusedMembers;
+    private volatile boolean lacksCounter;
 
     /** Our store, and the newest revision that it has shown. A member that shows an older one later has lost data. */
     record Seen(Contents store, long revision) {}
@@ -38,6 +39,7 @@ final class StoreChoice {
         this.log = log;
     }
 
+    /** Any thread. */
     Contents ours() {
         return seen.store;
     }
@@ -46,9 +48,14 @@ final class StoreChoice {
         return seen;
     }
 
-    /** Returns how many members answer with something else. */
+    /** Returns how many members answer with something else. Any thread. */
     long refusedMembers() {
         return refusedMembers;
+    }
+
+    /** Returns whether a starting node has found no store id, and waits for one. Any thread. */
+    boolean lacksCounter() {
+        return lacksCounter && !ours().isKnown();
     }
 
     boolean isServedBy(Member member) {
@@ -127,6 +134,7 @@ final class StoreChoice {
     }
 
     private void offerToFound(Member member) {
+        lacksCounter = true;
         String password = options.user() == null ? "" : " export the user's password as ETCDCTL_PASSWORD, and";
         log.accept("etcd no counter", "This node waits, because it has found no counter under the prefix "
                 + options.prefix() + " in etcd at " + member + ". Check whether --cluster or --store is mistyped. If "
