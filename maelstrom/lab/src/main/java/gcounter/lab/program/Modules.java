@@ -2,6 +2,7 @@ package gcounter.lab.program;
 
 import com.google.common.io.MoreFiles;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -9,11 +10,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the modules that a script may import: the files of its kind beside it, and in those directories beside it that
- * it names. A script of the shell names its libraries by their paths, so it has modules only if it runs
- * {@code python -m}. Stateless.
+ * it imports. A script of the shell names its libraries by their paths, so it has modules only if it runs
+ * {@code python -m}, or gives Java a class path. Stateless.
  */
 public final class Modules {
     /** The extension of the modules, by the interpreter. */
@@ -21,6 +25,13 @@ public final class Modules {
             Map.of("python", "py", "ruby", "rb", "node", "js", "perl", "pm");
     private static final Set<String> EXTENSIONS = Set.of("py", "rb", "js", "cjs", "mjs", "pl", "pm");
     private static final int PACKAGE_LEVELS = 3;
+    private static final int JAVA_LEVELS = 8;
+    /** A line that may load a module. Elsewhere, a variable could have the name of an unrelated file. */
+    private static final Pattern IMPORT = Pattern.compile("import|require|\\b(?:from|use|load)\\b| -m ");
+    private static final Pattern CLASS_PATH =
+            Pattern.compile("(?:\\s-cp\\s+|-class-?path[\\s=]+|CLASSPATH=)((?:\\$\\([^)]*\\)|\\S)++)");
+    /** The quotation marks in an entry of a class path, the directory that it computes, and a wildcard. */
+    private static final Pattern NO_PATH = Pattern.compile("\\$(?:\\([^)]*\\)|\\{?\\w+}?)[\"']?/|[\"'*]");
 
     private Modules() {}
 
@@ -34,17 +45,29 @@ public final class Modules {
     }
 
     /**
-     * Returns the modules whose names are among the words of a script, and those in directories with such names.
+     * Returns the modules whose names are in the imports of a script, and those in directories with such names.
      *
      * @param roots the directories to search
      */
-    static Set<Path> named(Path script, Set<String> words, List<Path> roots) {
+    static Set<Path> imported(Path script, String code, List<Path> roots) {
+        Set<String> words = code.lines().filter(IMPORT.asPredicate())
+                .flatMap(line -> Stream.of(line.split("[^\\w-]+", -1))).collect(Collectors.toSet());
         Set<String> kinds = kinds(script);
-        if (words.contains("-m") && words.stream().anyMatch(word -> word.startsWith("python"))) {
+        if (words.contains("-m") && code.contains("python")) {
             kinds.add("py");
         }
         Predicate<File> isNamed = file -> words.contains(MoreFiles.getNameWithoutExtension(file.toPath()));
         return find(kinds, roots, isNamed, PACKAGE_LEVELS);
+    }
+
+    /** Returns the classes and jars in the directories of a script's class paths, each in the first place that fits. */
+    static Set<Path> onClassPath(String code, List<Path> places) {
+        List<Path> roots = CLASS_PATH.matcher(code).results()
+                .flatMap(path -> Stream.of(NO_PATH.matcher(path.group(1)).replaceAll("").split(":", -1)))
+                .filter(entry -> entry.matches("[\\w./-]+"))
+                .flatMap(entry -> places.stream().map(place -> place.resolve(entry).normalize())
+                        .filter(Files::isDirectory).limit(1)).toList();
+        return find(Set.of("class", "jar"), roots, _ -> true, JAVA_LEVELS);
     }
 
     private static Set<Path> find(Set<String> kinds, List<Path> roots, Predicate<File> isWanted, int levels) {

@@ -24,8 +24,8 @@ import java.util.zip.ZipFile;
 /**
  * The files of a program: the executable and, for a script, the files and {@link Modules} that it names, such as
  * {@code "$home/target/node.jar"}, and those that these name in turn. Paths are looked up in the script's directory,
- * the three above it, the user's home, the root, and the directories that the script names. Notes and the script's
- * output don't count. Immutable.
+ * the three above it, the user's home, the root, and the directories that the script names. Notes don't count.
+ * Immutable.
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
@@ -33,14 +33,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int LARGEST_SCRIPT = 1 << 16;
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
-    /** Comments and docstrings that begin their line. */
-    private static final Pattern COMMENT =
-            Pattern.compile("(?m)^[ \\t]*(?:(?:#|//).*|(?s:/\\*[*\\s].*?\\*/|\"\"\".*?\"\"\"))");
-    /** What a script writes: the target of a redirection or of tee, and a file that it opens to write or append. */
-    private static final Pattern OUTPUT = Pattern.compile(String.join("|",
-            "(?:(?<![=-])>|\\btee(?: -a)? ) *(?:\\$\\([^)]*\\)|[^\\s;|&(])++",
-            "\\bopen\\((?:[\\w.]+\\([^)]*\\)|[^,)])++, *(?:mode *= *)?[\"'][wa][bt]?[\"']",
-            "\\b(?:(?:write|append)File(?:Sync)?|createWriteStream)\\((?:[\\w.]+\\([^)]*\\)|[^,)])++"));
+    /** Comments and docstrings that begin their line. Other strings match too, so that their end starts nothing. */
+    private static final Pattern COMMENT = Pattern.compile(
+            "(?m)^[ \\t]*(?:(?:#|//).*|(?s:/\\*[*\\s].*?\\*/|\"\"\".*?\"\"\"))|(?<string>(?s:\"\"\".*?\"\"\"))");
+    /** A shell's redirection of output. A node that is quiet at first may write there later. */
+    private static final Pattern REDIRECTION = Pattern.compile("(?<![=-])>++ *(?:\\$\\([^)]*\\)|[^\\s;|&(])++");
     /** A relative import leaves out the extension. */
     private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
@@ -73,9 +70,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
     /** @param inherited the directories in which the scripts that have led here look for modules */
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
-        String code = COMMENT.matcher(script(script)).replaceAll("");
+        String code = COMMENT.matcher(script(script)).replaceAll("${string}");
         Set<String> words = Set.copyOf(List.of(code.split("[^\\w-]+")));
-        String inputs = OUTPUT.matcher(code).replaceAll(" ");
+        String inputs = REDIRECTION.matcher(code).replaceAll(" ");
         List<String> names = NAME.matcher(inputs).results().map(match -> match.group(1)).distinct()
                 .filter(name -> !NO_PART.matcher(name).matches()).flatMap(ProgramFiles::spellings).toList();
         Path directory = script.toAbsolutePath().getParent();
@@ -87,7 +84,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
         List<Path> roots = Stream.of(List.of(directory), paths, inherited).flatMap(List::stream).distinct().toList();
 
-        List<Path> named = new ArrayList<>(Modules.named(script, words, roots));
+        List<Path> named = new ArrayList<>(Modules.imported(script, code, roots));
+        named.addAll(Modules.onClassPath(code, places));
         names.forEach(name -> find(places, name).ifPresent(named::add));
         for (Path file : named) {
             if (files.add(file)) {
