@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.Modules;
 import gcounter.lab.program.ProgramFiles;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,15 @@ public final class Fingerprint {
     private final Map<String, Part> parts;
 
     /** @param isNamed false for a module that the program merely could import */
-    private record Part(Path file, String hash, boolean isNamed) {}
+    private record Part(Path file, String hash, long writtenAt, boolean isNamed) {
+        Part(Path file, boolean isNamed) {
+            this(file, Fingerprint.hash(file), file.toFile().lastModified(), isNamed);
+        }
+
+        boolean isData() {
+            return isNamed && !ProgramFiles.isCode(file) && !file.toString().endsWith(".class");
+        }
+    }
 
     private Fingerprint(Map<String, Part> parts) {
         this.parts = parts;
@@ -39,7 +48,7 @@ public final class Fingerprint {
         Map<String, Part> more = new TreeMap<>(parts);
         for (Path file : all) {
             String name = directory.relativize(file) + (side.isEmpty() ? "" : " of " + side);
-            more.computeIfAbsent(name, _ -> new Part(file, hash(file), named.contains(file)));
+            more.computeIfAbsent(name, _ -> new Part(file, named.contains(file)));
         }
         return new Fingerprint(more);
     }
@@ -47,8 +56,21 @@ public final class Fingerprint {
     /** Adds the files that the options of a JVM name. */
     public Fingerprint withOptionFiles(String options) {
         Map<String, Part> more = new TreeMap<>(parts);
-        JvmOptions.files(options).forEach(file -> more.put(file.toString(), new Part(file, hash(file), true)));
+        JvmOptions.files(options).forEach(file -> more.put(file.toString(), new Part(file, true)));
         return new Fingerprint(more);
+    }
+
+    /** Returns whether the programs name files that could be their output as well as their input. */
+    public boolean mayHaveOutput() {
+        return parts.values().stream().anyMatch(part -> part.isData() && !Files.isExecutable(part.file));
+    }
+
+    /** Leaves out the programs' output: the files besides code that a trial has written since the other fingerprint. */
+    public Fingerprint withoutOutputSince(Fingerprint before) {
+        Map<String, Part> inputs = new TreeMap<>(parts);
+        inputs.entrySet().removeIf(one -> one.getValue().isData()
+                && !one.getValue().equals(before.parts.get(one.getKey())));
+        return new Fingerprint(inputs);
     }
 
     private static String hash(Path file) {

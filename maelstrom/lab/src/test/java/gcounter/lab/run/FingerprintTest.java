@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -131,18 +132,40 @@ class FingerprintTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
-            start    % ./node 2>>stats.txt <settings.json
-            start    % ./node <settings.json 2> "$(dirname "$0")/stats.txt"
-            start    % cat settings.json | tee -a "$here/stats.txt"
-            start.py % load(open("settings.json"), open(os.path.join(HERE, 'stats.txt'), mode='a'))
-            start.js % fs.appendFileSync(path.join(__dirname, "stats.txt"), () => read("settings.json"))
+            start    % ./node 2>>stats.txt <settings.json                     % settings.json
+            start    % ./node <settings.json 2>> "$(dirname "$0")/stats.txt"  % settings.json
+            start.py % store = {}~open("settings.json")                       % settings.json
+            start.py % A = \"""a~\"""~open("settings.json")~\"""b\"""         % settings.json
+            start.py % import sys, store                                      % store/sweep/plot.py
+            start    % exec java -cp out Node                                 % out/my/Node.class
+            start    % exec java -cp "$(dirname "$0")/out:$MORE" my.Node      % out/my/Node.class
+            start    % exec java --class-path "$here"/lib/* my.Node           % lib/node.jar
             """)
-    void whatAScriptWritesIsNoPartOfIt(String name, String line) throws IOException {
-        Path program = write(name, "#!/bin/sh\n" + line);
-        write("stats.txt", "first");
-        write("settings.json", "first");
+    void findsWhatAScriptReadsAndNothingElse(String name, String lines, String read) throws IOException {
+        Path program = write(name, "#!/bin/sh\n" + lines.replace('~', '\n'));
+        for (String file : List.of("stats.txt", "settings.json", "store/sweep/plot.py", "out/my/Node.class",
+                "lib/node.jar")) {
+            write(file, "first");
+        }
 
-        assertThat(Fingerprint.NONE.with("", program).hashes()).containsOnlyKeys(name, "settings.json");
+        assertThat(Fingerprint.NONE.with("", program).hashes()).containsOnlyKeys(name, read);
+    }
+
+    @Test
+    void whatATrialWritesIsOutputUnlessItIsCode() throws IOException {
+        Path node = write("node.py", "import logic\nFILES = 'settings.json', 'stats.json', 'new.csv'");
+        List<Path> written = List.of(write("logic.py", "first"), write("stats.json", "first"));
+        write("settings.json", "first");
+        Fingerprint before = Fingerprint.NONE.with("", node);
+
+        for (Path file : written) {
+            Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        }
+        write("new.csv", "first");
+
+        assertThat(before.mayHaveOutput()).isTrue();
+        assertThat(Fingerprint.NONE.with("", node).withoutOutputSince(before).hashes())
+                .containsOnlyKeys("node.py", "logic.py", "settings.json");
     }
 
     @Test

@@ -51,13 +51,13 @@ public final class Sweep {
     private final String command;
     private final Consumer<String> console;
     private final EarlierTests earlier;
-    private final Fingerprint programs;
     private final Supplier<Environment> environment;
     private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
     private final List<Explanation> explanations = new ArrayList<>();
     private final Stopwatch measuring = Stopwatch.createUnstarted();
     private final Rounds rounds;
     private final RunProgress progress;
+    private Fingerprint programs;
     private boolean isComplete;
     private boolean hasWarned;
 
@@ -82,14 +82,18 @@ public final class Sweep {
     }
 
     /**
-     * Takes over the finished tests in the directory. Call it before {@link #run}. It changes no file.
+     * Takes over the finished tests in the directory. Call it before {@link #run}. It changes no file there.
      *
      * @param isSameProgram whether the user has declared that changes of the programs' files don't matter
      * @throws ExperimentException if they have measured something else
      */
-    public void readEarlierTests(boolean isSameProgram) throws ExperimentException, InterruptedException {
+    public void readEarlierTests(boolean isSameProgram) throws IOException, InterruptedException {
         earlier.requireNone(tests.store().run().changes(environment.get()));
         Map<Point, TestFigures> found = earlier.findAll();
+        if (programs.mayHaveOutput()) {
+            tryEachSeries();
+            programs = grid.programs().withoutOutputSince(programs);
+        }
         if (!isSameProgram && !found.isEmpty()) {
             earlier.requireNone(tests.store().run().programChange(programs).stream().toList());
         }
@@ -121,13 +125,17 @@ public final class Sweep {
                 line -> console.accept("sweep: " + line));
     }
 
-    /** Starts each series once, and refuses a new sweep if all of them turn out to be one program. */
-    private void warmUp() throws IOException, InterruptedException {
+    private Map<Point, TestFigures> tryEachSeries() throws IOException, InterruptedException {
         Map<Point, TestFigures> trials = new HashMap<>();
         for (Point point : grid.points().subList(0, grid.series().size())) {
             tests.warmUp(point).ifPresent(figures -> trials.put(point, figures));
         }
-        Collection<String> reasons = grid.duplicates(trials).values();
+        return trials;
+    }
+
+    /** Starts each series once, and refuses a new sweep if all of them turn out to be one program. */
+    private void warmUp() throws IOException, InterruptedException {
+        Collection<String> reasons = grid.duplicates(tryEachSeries()).values();
         if (finished.isEmpty() && reasons.size() == grid.series().size() - 1) {
             tests.store().abandon();
             throw new OptionRules.InvalidOptionException("All variants are the same program, because "

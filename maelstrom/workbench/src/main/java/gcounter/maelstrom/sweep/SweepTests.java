@@ -76,6 +76,9 @@ public final class SweepTests {
      * always a test of the workbench, which also sees what a node ignores. Returns nothing if the test could not run.
      */
     Optional<TestFigures> warmUp(Point point) throws IOException, InterruptedException {
+        if (trials.containsKey(point.series())) {
+            return Optional.of(trials.get(point.series()));
+        }
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             SweepDirectory trial = new SweepDirectory(scratch.path());
             run(point, trial.begin(point), "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0");

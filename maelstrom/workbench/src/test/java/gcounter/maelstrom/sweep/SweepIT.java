@@ -252,6 +252,17 @@ class SweepIT {
 
     @Test
     @Thorough
+    void goesOnAlthoughTheNodeWritesAFileThatItNames() throws Exception {
+        Path node = Files.move(bin, directory.resolve("the node"));
+        Programs.write(bin, "#!/bin/sh\nout=starts.csv\ndate >>\"${0%/*}/$out\"\nexec '" + node + "' \"$@\"\n");
+
+        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "1", "--", "correct")).as(err::toString).isZero();
+        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "2", "--resume", "--", "correct"))
+                .as(err::toString).isZero();
+    }
+
+    @Test
+    @Thorough
     void stopsBeforeItPoolsTheTestsOfTwoPrograms() throws Exception {
         Path first = directory.resolve("store/sweep/s/001-good-100-1");
         Path node = Files.move(bin, directory.resolve("the node"));
