@@ -24,8 +24,8 @@ import java.util.zip.ZipFile;
 /**
  * The files of a program: the executable and, for a script, the files and {@link Modules} that it names, such as
  * {@code "$home/target/node.jar"}, and those that these name in turn. Paths are looked up in the script's directory,
- * the three above it, the user's home, the root, and the directories that the script names. Notes don't count.
- * Immutable.
+ * the three above it, the user's home, the root, and the directories that the script names. Notes and
+ * {@link ScriptOutput} don't count. Immutable.
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int DIGITS = 16;
@@ -36,8 +36,6 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** Comments and docstrings that begin their line. Other strings match too, so that their end starts nothing. */
     private static final Pattern COMMENT = Pattern.compile(
             "(?m)^[ \\t]*(?:(?:#|//).*|(?s:/\\*[*\\s].*?\\*/|\"\"\".*?\"\"\"))|(?<string>(?s:\"\"\".*?\"\"\"))");
-    /** A shell's redirection of output. A node that is quiet at first may write there later. */
-    private static final Pattern REDIRECTION = Pattern.compile("(?<![=-])>++ *(?:\\$\\([^)]*\\)|[^\\s;|&(])++");
     /** A relative import leaves out the extension. */
     private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
@@ -72,7 +70,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
         String code = COMMENT.matcher(script(script)).replaceAll("${string}");
         Set<String> words = Set.copyOf(List.of(code.split("[^\\w-]+")));
-        String inputs = REDIRECTION.matcher(code).replaceAll(" ");
+        String inputs = ScriptOutput.remove(code);
         List<String> names = NAME.matcher(inputs).results().map(match -> match.group(1)).distinct()
                 .filter(name -> !NO_PART.matcher(name).matches()).flatMap(ProgramFiles::spellings).toList();
         Path directory = script.toAbsolutePath().getParent();

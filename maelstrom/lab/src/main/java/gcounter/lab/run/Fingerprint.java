@@ -25,15 +25,7 @@ public final class Fingerprint {
     private final Map<String, Part> parts;
 
     /** @param isNamed false for a module that the program merely could import */
-    private record Part(Path file, String hash, long writtenAt, boolean isNamed) {
-        Part(Path file, boolean isNamed) {
-            this(file, Fingerprint.hash(file), file.toFile().lastModified(), isNamed);
-        }
-
-        boolean isData() {
-            return isNamed && !ProgramFiles.isCode(file) && !file.toString().endsWith(".class");
-        }
-    }
+    private record Part(Path file, String hash, boolean isNamed) {}
 
     private Fingerprint(Map<String, Part> parts) {
         this.parts = parts;
@@ -48,7 +40,7 @@ public final class Fingerprint {
         Map<String, Part> more = new TreeMap<>(parts);
         for (Path file : all) {
             String name = directory.relativize(file) + (side.isEmpty() ? "" : " of " + side);
-            more.computeIfAbsent(name, _ -> new Part(file, named.contains(file)));
+            more.computeIfAbsent(name, _ -> new Part(file, hash(file), named.contains(file)));
         }
         return new Fingerprint(more);
     }
@@ -56,21 +48,17 @@ public final class Fingerprint {
     /** Adds the files that the options of a JVM name. */
     public Fingerprint withOptionFiles(String options) {
         Map<String, Part> more = new TreeMap<>(parts);
-        JvmOptions.files(options).forEach(file -> more.put(file.toString(), new Part(file, true)));
+        JvmOptions.files(options).forEach(file -> more.put(file.toString(), new Part(file, hash(file), true)));
         return new Fingerprint(more);
     }
 
-    /** Returns whether the programs name files that could be their output as well as their input. */
-    public boolean mayHaveOutput() {
-        return parts.values().stream().anyMatch(part -> part.isData() && !Files.isExecutable(part.file));
+    /** Leaves out the files that are not code, because a node may write them in a way that its text does not show. */
+    public Fingerprint onlyCode() {
+        return new Fingerprint(new TreeMap<>(Maps.filterValues(parts, part -> isCode(part.file))));
     }
 
-    /** Leaves out the programs' output: the files besides code that a trial has written since the other fingerprint. */
-    public Fingerprint withoutOutputSince(Fingerprint before) {
-        Map<String, Part> inputs = new TreeMap<>(parts);
-        inputs.entrySet().removeIf(one -> one.getValue().isData()
-                && !one.getValue().equals(before.parts.get(one.getKey())));
-        return new Fingerprint(inputs);
+    private static boolean isCode(Path file) {
+        return ProgramFiles.isCode(file) || Files.isExecutable(file) || file.toString().endsWith(".class");
     }
 
     private static String hash(Path file) {
@@ -104,8 +92,7 @@ public final class Fingerprint {
         for (Part part : parts.values()) {
             if (part.isNamed && !part.hash.equals(hash(part.file))) {
                 throw new ExperimentException(part.file + " has changed during the run, so further rounds would"
-                        + " measure another program. " + advice + " If the node itself writes that file, end its name"
-                        + " with .log.");
+                        + " measure another program. " + advice);
             }
         }
     }

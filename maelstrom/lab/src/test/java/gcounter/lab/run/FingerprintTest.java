@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -134,6 +133,13 @@ class FingerprintTest {
     @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
             start    % ./node 2>>stats.txt <settings.json                     % settings.json
             start    % ./node <settings.json 2>> "$(dirname "$0")/stats.txt"  % settings.json
+            start    % LOG=$here/stats.txt~cat settings.json | tee -a "$LOG"  % settings.json
+            start    % java -Xlog:gc:file=$here/stats.txt @settings.json      % settings.json
+            start.py % dump(open("settings.json"), open(join(dirname(f), 'stats.txt'), mode='a')) % settings.json
+            start.py % stats = join(HERE, "stats.txt")~open(stats, "w").write(read("settings.json")) % settings.json
+            start.py % (HERE / "stats.txt").write_text(read("settings.json")) % settings.json
+            start.py % BOTH = "settings.json"~load(BOTH)~open(BOTH, "w")      % settings.json
+            start.js % fs.appendFileSync(path.join(__dirname, "stats.txt"), () => read("settings.json")) % settings.json
             start.py % store = {}~open("settings.json")                       % settings.json
             start.py % A = \"""a~\"""~open("settings.json")~\"""b\"""         % settings.json
             start.py % import sys, store                                      % store/sweep/plot.py
@@ -152,20 +158,14 @@ class FingerprintTest {
     }
 
     @Test
-    void whatATrialWritesIsOutputUnlessItIsCode() throws IOException {
-        Path node = write("node.py", "import logic\nFILES = 'settings.json', 'stats.json', 'new.csv'");
-        List<Path> written = List.of(write("logic.py", "first"), write("stats.json", "first"));
+    void onlyCodeLeavesOutData() throws IOException {
+        Path wrapper = write("start", "#!/bin/sh\nbin/node settings.json | python3 node.py");
         write("settings.json", "first");
-        Fingerprint before = Fingerprint.NONE.with("", node);
+        write("node.py", "first");
+        assertThat(write("bin/node", "first").toFile().setExecutable(true)).isTrue();
 
-        for (Path file : written) {
-            Files.setLastModifiedTime(file, FileTime.fromMillis(0));
-        }
-        write("new.csv", "first");
-
-        assertThat(before.mayHaveOutput()).isTrue();
-        assertThat(Fingerprint.NONE.with("", node).withoutOutputSince(before).hashes())
-                .containsOnlyKeys("node.py", "logic.py", "settings.json");
+        assertThat(Fingerprint.NONE.with("", wrapper).onlyCode().hashes())
+                .containsOnlyKeys("start", "bin/node", "node.py");
     }
 
     @Test

@@ -51,13 +51,14 @@ public final class Sweep {
     private final String command;
     private final Consumer<String> console;
     private final EarlierTests earlier;
+    private final Fingerprint programs;
     private final Supplier<Environment> environment;
     private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
     private final List<Explanation> explanations = new ArrayList<>();
     private final Stopwatch measuring = Stopwatch.createUnstarted();
     private final Rounds rounds;
     private final RunProgress progress;
-    private Fingerprint programs;
+    private boolean isSameProgram;
     private boolean isComplete;
     private boolean hasWarned;
 
@@ -82,18 +83,15 @@ public final class Sweep {
     }
 
     /**
-     * Takes over the finished tests in the directory. Call it before {@link #run}. It changes no file there.
+     * Takes over the finished tests in the directory. Call it before {@link #run}. It changes no file.
      *
      * @param isSameProgram whether the user has declared that changes of the programs' files don't matter
      * @throws ExperimentException if they have measured something else
      */
-    public void readEarlierTests(boolean isSameProgram) throws IOException, InterruptedException {
+    public void readEarlierTests(boolean isSameProgram) throws ExperimentException, InterruptedException {
+        this.isSameProgram = isSameProgram;
         earlier.requireNone(tests.store().run().changes(environment.get()));
         Map<Point, TestFigures> found = earlier.findAll();
-        if (programs.mayHaveOutput()) {
-            tryEachSeries();
-            programs = grid.programs().withoutOutputSince(programs);
-        }
         if (!isSameProgram && !found.isEmpty()) {
             earlier.requireNone(tests.store().run().programChange(programs).stream().toList());
         }
@@ -125,17 +123,13 @@ public final class Sweep {
                 line -> console.accept("sweep: " + line));
     }
 
-    private Map<Point, TestFigures> tryEachSeries() throws IOException, InterruptedException {
+    /** Starts each series once, and refuses a new sweep if all of them turn out to be one program. */
+    private void warmUp() throws IOException, InterruptedException {
         Map<Point, TestFigures> trials = new HashMap<>();
         for (Point point : grid.points().subList(0, grid.series().size())) {
             tests.warmUp(point).ifPresent(figures -> trials.put(point, figures));
         }
-        return trials;
-    }
-
-    /** Starts each series once, and refuses a new sweep if all of them turn out to be one program. */
-    private void warmUp() throws IOException, InterruptedException {
-        Collection<String> reasons = grid.duplicates(tryEachSeries()).values();
+        Collection<String> reasons = grid.duplicates(trials).values();
         if (finished.isEmpty() && reasons.size() == grid.series().size() - 1) {
             tests.store().abandon();
             throw new OptionRules.InvalidOptionException("All variants are the same program, because "
@@ -158,7 +152,7 @@ public final class Sweep {
                     continue;
                 }
                 console.accept("Profiling " + point.title());
-                if (!tests.profile(point, profile, programs)) {
+                if (!tests.profile(point, profile, watched())) {
                     console.accept("There is no flame graph of " + point.label()
                             + ": only a node on a JVM writes one.");
                 }
@@ -281,10 +275,15 @@ public final class Sweep {
 
     private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {
         try (Closeable _ = tests.store().watch(point)) {
-            TestFigures figures = tests.measure(point, programs);
-            tests.store().run().store(environment.get(), programs);
+            TestFigures figures = tests.measure(point, watched());
+            tests.store().run().store(environment.get(), isSameProgram ? grid.programs() : programs);
             return figures;
         }
+    }
+
+    /** Returns the files whose change ends the sweep. The record notes a change of any other, for the report. */
+    private Fingerprint watched() {
+        return isSameProgram ? programs.onlyCode() : programs;
     }
 
     /**

@@ -30,7 +30,7 @@ public final class SweepTests {
     private static final int LAST_VERDICT = 2;
     private static final String OUTPUT = "output.txt";
     private static final String AFTER_A_CHANGE = "Start a new sweep, or undo the change and add --resume. If the "
-            + "change does not matter, add --resume --same-program.";
+            + "change does not matter, or if the node itself writes that file, add --resume --same-program.";
 
     private final Grid grid;
     private final SweepDirectory store;
@@ -76,9 +76,6 @@ public final class SweepTests {
      * always a test of the workbench, which also sees what a node ignores. Returns nothing if the test could not run.
      */
     Optional<TestFigures> warmUp(Point point) throws IOException, InterruptedException {
-        if (trials.containsKey(point.series())) {
-            return Optional.of(trials.get(point.series()));
-        }
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             SweepDirectory trial = new SweepDirectory(scratch.path());
             run(point, trial.begin(point), "--time-limit", "1", "--warm-up", "0", "--recovery-time", "0");

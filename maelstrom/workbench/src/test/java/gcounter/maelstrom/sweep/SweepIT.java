@@ -252,13 +252,16 @@ class SweepIT {
 
     @Test
     @Thorough
-    void goesOnAlthoughTheNodeWritesAFileThatItNames() throws Exception {
+    void sameProgramGoesOnAlthoughTheNodeKeepsWritingAFile() throws Exception {
         Path node = Files.move(bin, directory.resolve("the node"));
-        Programs.write(bin, "#!/bin/sh\nout=starts.csv\ndate >>\"${0%/*}/$out\"\nexec '" + node + "' \"$@\"\n");
+        Path starts = Files.writeString(directory.resolve("starts.csv"), "1\n");
+        Programs.write(bin, "#!/bin/sh\nsed -i.old s/1/11/ " + starts + "\nexec '" + node + "' \"$@\"\n");
+        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "2", "--", "correct")).isEqualTo(255);
 
-        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "1", "--", "correct")).as(err::toString).isZero();
-        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "2", "--resume", "--", "correct"))
-                .as(err::toString).isZero();
+        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "2", "--resume", "--same-program", "--",
+                "correct")).as(err::toString).isZero();
+
+        assertThat(directory.resolve("store/sweep/s/report.html")).content().contains("may differ in starts.csv");
     }
 
     @Test
