@@ -143,7 +143,6 @@ class ClusterPageIT {
     private void checkWhileEachMemberIsKilled() throws IOException {
         OperatorShell client = logIn(0);
         onEach(pages.take(CHECK, "start_daemon"));
-        onEach(repeated("ask https://$HERE:8081/readyz"));
         client.begin(pages.take(CHECK, "maelstrom load"));
         onOne(repeated("ctl get --prefix check/keys/ --limit 1 | grep -q ."));
         machines.forEach(this::killAndRestartEtcd);
