@@ -3,6 +3,7 @@ package gcounter.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.HttpRules;
@@ -116,10 +117,11 @@ class DaemonIT {
             good.add("good", 1);
             halfALine.send("{\"src\":\"me\"");
             assertThatThrownBy(() -> {
-                for (int i = 0; i < 10_000; i++) {
+                Stopwatch sending = Stopwatch.createStarted();
+                while (sending.elapsed().compareTo(Await.DEADLINE) < 0) {
                     endless.send("x".repeat(100_000));
                 }
-            }).as("a gigabyte of line").isInstanceOf(SocketException.class);
+            }).as("a line without an end").isInstanceOf(SocketException.class);
             for (int i = 0; i < 2000; i++) {
                 silent.add(new Socket(daemons.address("n0").getHost(), daemons.address("n0").getPort()));
             }
