@@ -42,6 +42,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final Pattern NO_PART = Pattern.compile(
             "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java"
             + "|.*/\\."); // the start of sed's s/.*/
+    private static final Pattern SETTINGS = Pattern.compile(".*\\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)");
     /** These entries name the commit and the sources, and many edits leave the program unchanged. */
     private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
     /** A path, without the variable that it may begin with. */
@@ -116,6 +117,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** Returns whether a file is code that an interpreter or a JVM may get as its argument. */
     public static boolean isCode(Path file) {
         return Files.isRegularFile(file) && (file.toString().endsWith(".jar") || !script(file).isEmpty());
+    }
+
+    /** Returns whether a file has the extension of a program's settings. */
+    public static boolean isSettings(Path file) {
+        return Files.isRegularFile(file) && SETTINGS.matcher(file.toString()).matches();
     }
 
     /** Returns whether the program is the launcher of our node or of a baseline. */

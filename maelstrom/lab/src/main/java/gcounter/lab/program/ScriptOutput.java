@@ -18,12 +18,14 @@ final class ScriptOutput {
     private static final String PATH_OBJECT = "(?:\\b\\w+|" + GROUP + ")";
     private static final String MODE = " *(?:mode *= *)?[\"'][wa][bt]?[\"']";
     private static final Pattern WRITE = Pattern.compile(String.join("|",
-            "(?:(?<![=-])>++|\\btee(?: -a)? |cProfile -o |-Xlog:\\S*file=) *" + WORD,
+            "(?:(?<![=-])>++|\\btee(?: -a)? |cProfile -o |-Xlog:|-XX:StartFlightRecording) *" + WORD,
             "\\bopen\\(" + ARGUMENT + "," + MODE,
             PATH_OBJECT + "\\.(?:write_text|write_bytes|open\\(" + MODE + ")",
             "\\b(?:basicConfig|\\w*FileHandler|os\\.replace|os\\.rename)" + GROUP,
             "\\b(?:(?:write|append)File(?:Sync)?|createWriteStream|File\\.write)\\(" + ARGUMENT));
     private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[ \\t]*(?:const |let |var )?(\\w+) *=[^;\\n]*");
+    /** A variable with a file's contents is no mere path, and other modules may use it. */
+    private static final Pattern READ = Pattern.compile("(?i)read|load|open|parse|require|\\bcat\\b|<");
 
     private ScriptOutput() {}
 
@@ -34,7 +36,8 @@ final class ScriptOutput {
         return ASSIGNMENT.matcher(rest).replaceAll(assignment -> {
             Pattern variable = Pattern.compile("(?<![\\w./\"'])" + assignment.group(1) + "\\b");
             boolean isOnlyWritten = variable.matcher(writes).find() && variable.matcher(rest).results().count() == 1;
-            return isOnlyWritten ? "" : Matcher.quoteReplacement(assignment.group());
+            boolean isPath = !READ.matcher(assignment.group()).find();
+            return isOnlyWritten && isPath ? "" : Matcher.quoteReplacement(assignment.group());
         });
     }
 }

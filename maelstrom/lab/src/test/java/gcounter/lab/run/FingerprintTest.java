@@ -140,6 +140,8 @@ class FingerprintTest {
             start.py % (HERE / "stats.txt").write_text(read("settings.json")) % settings.json
             start.py % BOTH = "settings.json"~load(BOTH)~open(BOTH, "w")      % settings.json
             start.js % fs.appendFileSync(path.join(__dirname, "stats.txt"), () => read("settings.json")) % settings.json
+            start.py % SET = load("settings.json")~basicConfig(level=SET[0])  % settings.json
+            start    % java -Xlog:gc:$here/stats.txt @settings.json           % settings.json
             start.py % store = {}~open("settings.json")                       % settings.json
             start.py % A = \"""a~\"""~open("settings.json")~\"""b\"""         % settings.json
             start.py % import sys, store                                      % store/sweep/plot.py

@@ -104,16 +104,17 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                 .takeWhile(Objects::nonNull).toList();
     }
 
-    /** Returns the programs that have to stay the same, with the scripts among their arguments. */
+    /** Returns the programs that have to stay the same, with the scripts and settings among their arguments. */
     Fingerprint programs() {
         Fingerprint programs = isUnderJepsen() ? Fingerprint.NONE.with("Maelstrom", maelstrom) : Fingerprint.NONE;
         boolean areSeveral = series.stream().map(one -> List.of(one.name(), one.variant().revision()))
                 .distinct().count() > 1;
         for (Series one : series) {
             String side = (one.name() + " " + one.variant().name()).strip();
-            Stream<Path> scripts = one.arguments().stream().filter(word -> word.startsWith("/")).map(Path::of)
-                    .filter(ProgramFiles::isCode);
-            for (Path file : Stream.concat(Stream.of(one.bin()), scripts).toList()) {
+            Stream<Path> inputs = one.arguments().stream().map(word -> word.replaceFirst("^-[\\w-]+=", ""))
+                    .filter(word -> word.startsWith("/")).map(Path::of)
+                    .filter(file -> ProgramFiles.isCode(file) || ProgramFiles.isSettings(file));
+            for (Path file : Stream.concat(Stream.of(one.bin()), inputs).toList()) {
                 programs = programs.with(areSeveral ? side : "", file);
             }
             programs = programs.withOptionFiles(JvmOptions.ofANode(one.variant().options()));

@@ -266,6 +266,20 @@ class SweepIT {
 
     @Test
     @Thorough
+    void refusesToResumeAfterAnEditToTheSettingsInAnArgument() throws Exception {
+        Path node = Files.move(bin, directory.resolve("the node"));
+        Programs.write(bin, "#!/bin/sh\nexec '" + node + "' correct\n");
+        String settings = "--config=" + Files.writeString(directory.resolve("fast.json"), "1");
+        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "1", "--", settings)).as(err::toString).isZero();
+
+        Files.writeString(directory.resolve("fast.json"), "2");
+
+        assertThat(sweep("--name", "s", "--rate", "100", "--repeat", "2", "--resume", "--", settings)).isEqualTo(255);
+        assertThat(err.toString()).contains("Changed: fast.json");
+    }
+
+    @Test
+    @Thorough
     void stopsBeforeItPoolsTheTestsOfTwoPrograms() throws Exception {
         Path first = directory.resolve("store/sweep/s/001-good-100-1");
         Path node = Files.move(bin, directory.resolve("the node"));
