@@ -28,6 +28,8 @@ public final class Modules {
     private static final int JAVA_LEVELS = 8;
     /** A line that may load a module. Elsewhere, a variable could have the name of an unrelated file. */
     private static final Pattern IMPORT = Pattern.compile("import|require|\\b(?:from|use|load)\\b| -m ");
+    /** The end of a line whose list of modules goes on in the next one. */
+    private static final Pattern CONTINUATION = Pattern.compile("[\\\\(,]\\R");
     private static final Pattern CLASS_PATH =
             Pattern.compile("(?:\\s-cp\\s+|-class-?path[\\s=]+|CLASSPATH=)((?:\\$\\([^)]*\\)|\\S)++)");
     /** The quotation marks in an entry of a class path, the directory that it computes, and a wildcard. */
@@ -50,8 +52,8 @@ public final class Modules {
      * @param roots the directories to search
      */
     static Set<Path> imported(Path script, String code, List<Path> roots) {
-        Set<String> words = code.lines().filter(IMPORT.asPredicate())
-                .flatMap(line -> Stream.of(line.split("[^\\w-]+", -1))).collect(Collectors.toSet());
+        Stream<String> statements = CONTINUATION.matcher(code).replaceAll(" ").lines();
+        Set<String> words = words(statements.filter(IMPORT.asPredicate()).collect(Collectors.joining(" ")));
         Set<String> kinds = kinds(script);
         if (words.contains("-m") && code.contains("python")) {
             kinds.add("py");
@@ -62,12 +64,15 @@ public final class Modules {
 
     /** Returns the classes and jars in the directories of a script's class paths, each in the first place that fits. */
     static Set<Path> onClassPath(String code, List<Path> places) {
-        List<Path> roots = CLASS_PATH.matcher(code).results()
+        List<String> entries = CLASS_PATH.matcher(code).results()
                 .flatMap(path -> Stream.of(NO_PATH.matcher(path.group(1)).replaceAll("").split(":", -1)))
-                .filter(entry -> entry.matches("[\\w./-]+"))
-                .flatMap(entry -> places.stream().map(place -> place.resolve(entry).normalize())
-                        .filter(Files::isDirectory).limit(1)).toList();
-        return find(Set.of("class", "jar"), roots, _ -> true, JAVA_LEVELS);
+                .filter(entry -> entry.matches("[\\w./-]+")).toList();
+        return find(Set.of("class", "jar"), ProgramFiles.directories(places, entries), _ -> true, JAVA_LEVELS);
+    }
+
+    /** Returns the words that could name a module or a directory. */
+    static Set<String> words(String code) {
+        return Set.copyOf(List.of(code.split("[^\\w-]+")));
     }
 
     private static Set<Path> find(Set<String> kinds, List<Path> roots, Predicate<File> isWanted, int levels) {

@@ -70,7 +70,6 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** @param inherited the directories in which the scripts that have led here look for modules */
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
         String code = COMMENT.matcher(script(script)).replaceAll("${string}");
-        Set<String> words = Set.copyOf(List.of(code.split("[^\\w-]+")));
         String inputs = ScriptOutput.remove(code);
         List<String> names = NAME.matcher(inputs).results().map(match -> match.group(1)).distinct()
                 .filter(name -> !NO_PART.matcher(name).matches()).flatMap(ProgramFiles::spellings).toList();
@@ -79,7 +78,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
         // A script may keep a directory in a variable, or change to it.
         List<Path> paths = directories(usual, names);
-        List<Path> beside = directories(List.of(directory), words);
+        List<Path> beside = directories(List.of(directory), Modules.words(code));
         List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
         List<Path> roots = Stream.of(List.of(directory), paths, inherited).flatMap(List::stream).distinct().toList();
 
@@ -103,7 +102,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     }
 
     /** Takes each name in the first place that has it. */
-    private static List<Path> directories(List<Path> places, Collection<String> names) {
+    static List<Path> directories(List<Path> places, Collection<String> names) {
         return names.stream().sorted().flatMap(name -> places.stream().map(place -> place.resolve(name).normalize())
                 .filter(Files::isDirectory).limit(1)).toList();
     }
@@ -129,9 +128,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         return !modules().isEmpty() && reads(JvmOptions.LAUNCHER_VARIABLE);
     }
 
-    /** Whether the program is a script that reads an environment variable. */
+    /** Whether the program is a script that reads an environment variable, and does not merely set it. */
     boolean reads(String variable) {
-        return script.contains(variable);
+        return Pattern.compile("[${.\"']" + variable).matcher(script).find();
     }
 
     /** The modules whose jars the program runs, in the format of Maven's {@code -pl}; empty if there are none. */

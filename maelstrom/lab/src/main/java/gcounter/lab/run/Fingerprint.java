@@ -54,10 +54,10 @@ public final class Fingerprint {
 
     /** Leaves out the files that are not code, because a node may write them in a way that its text does not show. */
     public Fingerprint onlyCode() {
-        return new Fingerprint(new TreeMap<>(Maps.filterValues(parts, part -> isCode(part.file))));
+        return new Fingerprint(new TreeMap<>(Maps.filterValues(parts, part -> mayRun(part.file))));
     }
 
-    private static boolean isCode(Path file) {
+    private static boolean mayRun(Path file) {
         return ProgramFiles.isCode(file) || Files.isExecutable(file) || file.toString().endsWith(".class");
     }
 

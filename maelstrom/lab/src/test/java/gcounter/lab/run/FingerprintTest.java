@@ -145,6 +145,8 @@ class FingerprintTest {
             start.py % store = {}~open("settings.json")                       % settings.json
             start.py % A = \"""a~\"""~open("settings.json")~\"""b\"""         % settings.json
             start.py % import sys, store                                      % store/sweep/plot.py
+            start.py % import sys, \\~    store                                % store/sweep/plot.py
+            start.py % from . import (~    store,~)                           % store/sweep/plot.py
             start    % exec java -cp out Node                                 % out/my/Node.class
             start    % exec java -cp "$(dirname "$0")/out:$MORE" my.Node      % out/my/Node.class
             start    % exec java --class-path "$here"/lib/* my.Node           % lib/node.jar
