@@ -21,13 +21,14 @@ import java.util.function.Function;
 
 /** Daemons of one cluster, in this process, each with a store of its own in memory. Adds need no key. */
 public final class Daemons implements Closeable {
+    public static final Duration RETENTION = Duration.ofMinutes(10);
     private static final HostAndPort ANYWHERE = HostAndPort.fromParts("127.0.0.1", 0);
 
     final ConcurrentLinkedQueue<String> told = new ConcurrentLinkedQueue<>();
     private final Map<String, HostAndPort> addresses = new LinkedHashMap<>();
     private final Map<String, Daemon> daemons = new HashMap<>();
     private Credentials tls;
-    private Function<Runnable, Backend> store = waker -> new MemoryStore(Duration.ofMinutes(10));
+    private Function<Runnable, Backend> store = waker -> new MemoryStore(RETENTION);
     private int clients = 50;
     private int idleSeconds = 60;
     private int drainSeconds;

@@ -28,12 +28,12 @@ class DepartedNodesIT {
     private Path directory;
 
     private static Daemon start(String node, EtcdMembers members) throws IOException {
-        EtcdOptions etcd = new EtcdOptions(members.uris(), "gcounter/", Duration.ofSeconds(1), false);
+        EtcdOptions etcd = new EtcdOptions(members.uris(), "gcounter/", Duration.ofSeconds(1));
         DaemonOptions options = new DaemonOptions(node, "gcounter", Map.of(), ANYWHERE, ANYWHERE,
                 new HttpRules(true, List.of()), null, null, "etcd", 10, 4096, 600, 0, 8);
         Daemon daemon = new Daemon(options,
-                waker -> new EtcdStore(etcd, waker, (kind, sentence) -> { }), "seq-kv", new Log(line -> { }, node),
-                reason -> { });
+                waker -> new EtcdStore(etcd, Daemons.RETENTION, waker, (kind, sentence) -> { }), "seq-kv",
+                new Log(line -> { }, node), reason -> { });
         daemon.start();
         Daemons.awaitReady(HostAndPort.fromParts("127.0.0.1", daemon.addresses().get(1).getPort()));
         return daemon;

@@ -27,8 +27,9 @@ class LapseIT {
     void nothingThatTheDaemonHoldsCountsAfterwards(@TempDir Path directory) throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory); Daemons daemons = new Daemons(1)) {
             members.found("c/");
-            EtcdOptions etcd = new EtcdOptions(members.uris(), "c/", Duration.ofSeconds(5), false);
-            daemons.store(waker -> new EtcdStore(etcd, waker, (kind, line) -> daemons.told.add(line))).start("n0");
+            EtcdOptions etcd = new EtcdOptions(members.uris(), "c/", Duration.ofSeconds(5));
+            daemons.store(waker -> new EtcdStore(etcd, Daemons.RETENTION, waker, (_, line) -> daemons.told.add(line)));
+            daemons.start("n0");
             Daemons.awaitReady(daemons.http("n0"));
             try (Talker older = new Talker(daemons.address("n0"), "n0")) {
                 assertThat(add(older, 1).path("type").asString()).isEqualTo("add_ok");

@@ -120,9 +120,9 @@ final class StoreFlags {
         List<URI> members = NetworkFlags.etcd("--store", store);
         requireSchemes();
         EtcdOptions etcd = NetworkFlags.sound("--store", () -> new EtcdOptions(members, cluster + "/",
-                Duration.ofSeconds(1), false, kept, new Credentials(authority, certificate, key),
+                Duration.ofSeconds(1), new Credentials(authority, certificate, key),
                 user, passwordFile == null ? null : new PasswordFile(passwordFile, log)));
-        return waker -> NetworkFlags.sound("--store", () -> new EtcdStore(etcd, waker, log));
+        return waker -> NetworkFlags.sound("--store", () -> new EtcdStore(etcd, kept, waker, log));
     }
 
     /** An address without a scheme means plain text. That has to be a choice if it shows data or a password. */

@@ -60,8 +60,8 @@ class Http2DrainIT {
     void theGoAwayPrecedesTheRejectionOfAdds() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             List<URI> members = List.of(URI.create("http://127.0.0.1:" + silent.getLocalPort()));
-            EtcdOptions etcd = new EtcdOptions(members, "c/", Duration.ofSeconds(1), false);
-            daemons.store(waker -> new EtcdStore(etcd, waker, (kind, sentence) -> { }));
+            EtcdOptions etcd = new EtcdOptions(members, "c/", Duration.ofSeconds(1));
+            daemons.store(waker -> new EtcdStore(etcd, Daemons.RETENTION, waker, (kind, sentence) -> { }));
             start(1); // shorter than the four seconds that an add may wait
             try (Http2Client late = connect()) {
                 late.ask(HttpMethod.GET, "/healthz", "").get();

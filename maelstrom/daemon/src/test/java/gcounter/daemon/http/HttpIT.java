@@ -169,10 +169,10 @@ class HttpIT {
     void aStreamThatWaitsForTheStoreGetsItsResponseBeforeTheEnd(Cause cause) throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             List<URI> members = List.of(URI.create("http://127.0.0.1:" + silent.getLocalPort()));
-            EtcdOptions etcd = new EtcdOptions(members, "c/", Duration.ofSeconds(1), false);
+            EtcdOptions etcd = new EtcdOptions(members, "c/", Duration.ofSeconds(1));
             Credentials me = withTls();
             daemons.stop("n0");
-            daemons.store(waker -> new EtcdStore(etcd, waker, (kind, sentence) -> { })).start("n0");
+            daemons.store(waker -> new EtcdStore(etcd, Daemons.RETENTION, waker, (kind, sentence) -> { })).start("n0");
             try (Http2Client client = new Http2Client(address(), me)) {
                 CompletableFuture<String> add = client.ask(HttpMethod.POST, "/v1/counter/add", "{\"delta\":3}");
                 client.ask(HttpMethod.GET, "/readyz", "").get(); // the add has arrived before it

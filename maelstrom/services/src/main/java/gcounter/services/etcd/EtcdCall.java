@@ -1,15 +1,19 @@
 package gcounter.services.etcd;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
+import gcounter.services.etcd.RequestGate.Leases;
 import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;
 import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import java.io.IOException;
@@ -29,22 +33,21 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>An outer transaction tests whether the value exists, and the inner ones test the keys. Etcd limits the sum of the
  * comparisons along a branch, so a branch can't compare a hundred keys twice.
  */
-final class EtcdCall {
+public final class EtcdCall {
     private final KeyValueRequest request;
     private final ByteString slot;
     private final ByteString from;
     private final ByteString to;
-    /** What a CAS with keys also puts, or nothing. Etcd rejects a whole transaction if a put names an expired lease. */
-    private final List<RequestOp> inTerm;
+    private final ByteString keysPrefix;
     private final List<Key> keys = new ArrayList<>();
 
     /**
      * @param prefix     goes before the request's key
      * @param keysPrefix goes before the keys of adds
-     * @param term       the lease of the {@link Term} outside which no keys are put; {@link KeyLeases#NONE} for none
      */
-    EtcdCall(ByteString prefix, ByteString keysPrefix, KeyValueRequest request, long term) throws ServiceException {
+    public EtcdCall(ByteString prefix, ByteString keysPrefix, KeyValueRequest request) throws ServiceException {
         this.request = request;
+        this.keysPrefix = keysPrefix;
         slot = prefix.concat(bytes(request.key()));
         from = request.from() == null ? null : bytes(request.from());
         to = request.to() == null ? null : bytes(request.to());
@@ -52,8 +55,6 @@ final class EtcdCall {
             keys.add(new Key(key.getKey(), keysPrefix.concat(ByteString.copyFromUtf8(key.getKey())),
                     ByteString.copyFromUtf8(key.getValue().toString())));
         }
-        boolean needsTerm = term != KeyLeases.NONE && !keys.isEmpty();
-        inTerm = needsTerm ? List.of(put(keysPrefix, ByteString.EMPTY, term)) : List.of(); // no add has the empty key
     }
 
     /** The key of an add. */
@@ -64,17 +65,16 @@ final class EtcdCall {
         return ByteString.copyFrom(CanonicalJson.bytes(value));
     }
 
-    /** The number of keys of adds that it puts. They need a lease. */
+    /** The number of keys of adds that it puts. */
     int keys() {
         return request.kind() == KeyValueRequest.Kind.CAS ? keys.size() : 0;
     }
 
-    /** @param lease keeps the keys */
-    TxnRequest transaction(long lease) {
+    public TxnRequest transaction(Leases leases) {
         return switch (request.kind()) {
             case READ -> read();
-            case WRITE -> TxnRequest.newBuilder().addSuccess(put(slot, to, KeyLeases.NONE)).build();
-            case CAS -> request.create() ? create(lease) : swap(lease);
+            case WRITE -> TxnRequest.newBuilder().addSuccess(put(slot, to, Etcd.NO_LEASE)).build();
+            case CAS -> request.create() ? create(leases) : swap(leases);
         };
     }
 
@@ -87,45 +87,54 @@ final class EtcdCall {
     }
 
     /** Puts the value if there is none, and swaps it otherwise. */
-    private TxnRequest create(long lease) {
-        TxnRequest.Builder absent = TxnRequest.newBuilder().addCompare(absent(slot)).addFailure(nested(swap(lease)));
+    private TxnRequest create(Leases leases) {
+        TxnRequest.Builder absent = TxnRequest.newBuilder().addCompare(absent(slot)).addFailure(nested(swap(leases)));
         if (keys.isEmpty()) {
-            return absent.addSuccess(put(slot, to, KeyLeases.NONE)).build();
+            return absent.addSuccess(put(slot, to, Etcd.NO_LEASE)).build();
         }
-        return absent.addSuccess(nested(put(TxnRequest.newBuilder(), lease))).build();
+        return absent.addSuccess(nested(put(TxnRequest.newBuilder(), leases))).build();
     }
 
-    private TxnRequest swap(long lease) {
-        return put(TxnRequest.newBuilder().addCompare(holds(slot, from)), lease);
+    private TxnRequest swap(Leases leases) {
+        return put(TxnRequest.newBuilder().addCompare(holds(slot, from)), leases);
     }
 
     /** Puts the new value and the keys if none of the keys exists, and reads them all otherwise. */
-    private TxnRequest put(TxnRequest.Builder transaction, long lease) {
-        transaction.addSuccess(put(slot, to, KeyLeases.NONE)).addFailure(range(slot));
+    private TxnRequest put(TxnRequest.Builder transaction, Leases leases) {
+        transaction.addSuccess(put(slot, to, Etcd.NO_LEASE)).addFailure(range(slot));
         for (Key key : keys) {
-            transaction.addCompare(absent(key.path)).addSuccess(put(key.path, key.delta, lease))
+            transaction.addCompare(absent(key.path)).addSuccess(put(key.path, key.delta, leases.ofKeys()))
                     .addFailure(range(key.path));
         }
-        return transaction.addAllSuccess(inTerm).build();
+        if (leases.required() != Etcd.NO_LEASE) { // a put fails with an expired lease, and no add has the empty key
+            transaction.addSuccess(put(keysPrefix, ByteString.EMPTY, leases.required()));
+        }
+        return transaction.build();
     }
 
-    static Compare holds(ByteString key, ByteString value) {
+    public static Compare holds(ByteString key, ByteString value) {
         return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.VALUE)
                 .setResult(Compare.CompareResult.EQUAL).setValue(value).build();
     }
 
-    static Compare absent(ByteString key) {
+    public static Compare absent(ByteString key) {
         return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.VERSION)
                 .setResult(Compare.CompareResult.EQUAL).setVersion(0).build();
     }
 
-    static RequestOp put(ByteString key, ByteString value, long lease) {
+    public static RequestOp put(ByteString key, ByteString value, long lease) {
         return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
                 .build();
     }
 
-    static RequestOp range(ByteString key) {
+    public static RequestOp range(ByteString key) {
         return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
+    }
+
+    /** Returns what a transaction's last operation has read; the default instance if that is nothing. */
+    public static KeyValue lastRead(TxnResponse answer) {
+        ResponseOp last = Iterables.getLast(answer.getResponsesList(), ResponseOp.getDefaultInstance());
+        return Iterables.getFirst(last.getResponseRange().getKvsList(), KeyValue.getDefaultInstance());
     }
 
     private static RequestOp nested(TxnRequest transaction) {

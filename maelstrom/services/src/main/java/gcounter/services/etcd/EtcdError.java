@@ -18,14 +18,14 @@ import java.util.Map;
  * @param happened whether the request may have been carried out
  * @param advice   what people can do about it, in a sentence; empty when there is nothing to say
  */
-record EtcdError(String text, boolean happened, Action then, String advice) {
+public record EtcdError(String text, boolean happened, Action then, String advice) {
     /** All rows by their texts, in the order of the file. */
-    static final Map<String, EtcdError> ALL = read();
+    public static final Map<String, EtcdError> ALL = read();
 
     /** The text of the row after which a lease has to be replaced. */
     static final String NO_LEASE = "requested lease not found";
     /** The text of the row for a transaction that has not found the store id. It is not a text of etcd's. */
-    static final String NO_STORE_ID = "the counter's store id is not there";
+    public static final String NO_STORE_ID = "the counter's store id is not there";
 
     private static final String PREFIX = "etcdserver: ";
 

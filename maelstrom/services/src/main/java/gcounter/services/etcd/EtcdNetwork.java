@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * The way to etcd's members: gRPC, or a simulation. It decides nothing. The client's thread calls it, and receives each
  * result later.
  */
-interface EtcdNetwork {
+public interface EtcdNetwork {
     /** The connection to one address. It connects when a call needs it. */
     interface Link {
         /** Whether a call would go out at once, wait for a handshake, or fail because the last attempt has. */

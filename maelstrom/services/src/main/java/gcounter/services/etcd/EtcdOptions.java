@@ -22,15 +22,12 @@ import java.util.function.Supplier;
  * @param members     where its members listen for clients, in the order in which they are preferred
  * @param prefix      the prefix of all keys
  * @param timeout     how long a member may take for an answer, unless etcd has been slow just before
- * @param erase       whether its keys are those of a test: they need no store id, and closing deletes them
- * @param retention   how long keys are remembered at least, from the first attempt; whole seconds, from 1 on
  * @param credentials the client's certificate, and the authorities of etcd's certificates
  * @param user        null for no login
  * @param password    is read at each login
  */
-public record EtcdOptions(List<URI> members, String prefix, Duration timeout, boolean erase, Duration retention,
-        Credentials credentials, String user, Supplier<String> password) {
-    public static final Duration DEFAULT_RETENTION = Duration.ofMinutes(10);
+public record EtcdOptions(List<URI> members, String prefix, Duration timeout, Credentials credentials, String user,
+        Supplier<String> password) {
     private static final String HTTP = "http://";
     private static final String HTTPS = "https://";
 
@@ -39,9 +36,6 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
      */
     public EtcdOptions {
         members = members.stream().distinct().toList();
-        if (retention.toSeconds() < 1) {
-            throw new IllegalArgumentException("keys have to be remembered for a second or more, not for " + retention);
-        }
         if ((user == null) != (password == null)) {
             throw new IllegalArgumentException("a user of etcd and a password are given together or not at all");
         }
@@ -51,9 +45,9 @@ public record EtcdOptions(List<URI> members, String prefix, Duration timeout, bo
         }
     }
 
-    /** Options with the default retention, no certificates and no user. */
-    public EtcdOptions(List<URI> members, String prefix, Duration timeout, boolean erase) {
-        this(members, prefix, timeout, erase, DEFAULT_RETENTION, Credentials.NONE, null, null);
+    /** Options with no certificates and no user. */
+    public EtcdOptions(List<URI> members, String prefix, Duration timeout) {
+        this(members, prefix, timeout, Credentials.NONE, null, null);
     }
 
     /**

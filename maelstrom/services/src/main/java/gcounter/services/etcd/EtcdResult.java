@@ -18,7 +18,7 @@ import java.net.ConnectException;
  * @param answer null unless the call was carried out
  * @param isSent whether it got as far as a connection
  */
-record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
+public record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
     /** What the client does after a failure. A call that was not sent has not happened, whatever the error. */
     Action then() {
         return isSent ? EtcdError.of(status).then() : Action.NEXT_MEMBER;
@@ -29,9 +29,9 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
         return answer == null && then() == Action.NEXT_MEMBER;
     }
 
-    /** Returns this result of a call with a {@link StoreKey#guard}, or a failure if another store has answered. */
-    EtcdResult<A> expecting(Contents store) {
-        if (answer instanceof TxnResponse response && StoreKey.wasStopped(response, store)) {
+    /** Returns this result of a call to a store, or a failure if another store has answered. */
+    EtcdResult<A> expecting(Contents store, StorePolicy policy) {
+        if (answer instanceof TxnResponse response && policy.wasStopped(response, store)) {
             return failure(EtcdError.NO_STORE_ID);
         }
         long cluster = header().getClusterId(); // 0 if there is no header
@@ -48,7 +48,7 @@ record EtcdResult<A>(String member, A answer, Status status, boolean isSent) {
     }
 
     /** Returns the header that every answer of etcd has; an empty one after a failure. */
-    ResponseHeader header() {
+    public ResponseHeader header() {
         if (answer instanceof MessageOrBuilder response) {
             FieldDescriptor field = response.getDescriptorForType().findFieldByName("header");
             if (field != null && response.getField(field) instanceof ResponseHeader header) {

@@ -2,6 +2,7 @@ package gcounter.services.etcd;
 
 import com.google.protobuf.ByteString;
 import gcounter.node.wire.ErrorCode;
+import gcounter.services.etcd.RequestGate.Leases;
 import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.KeyValueRequest;
@@ -19,33 +20,29 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Carries out key-value requests on etcd, and makes their replies. A request gets no reply if its outcome is unknown,
- * if etcd can't be reached, if its keys lack a lease or a {@link Term}, or if a {@link Recovery} holds it back. Its
- * sender then repeats it. The last two apply only to a daemon. Runs on the client's thread.
+ * if etcd can't be reached, or if the {@link RequestGate} holds it back. Its sender then repeats it. Runs on the
+ * client's thread.
  */
-final class EtcdService {
+public final class EtcdService {
     private final Etcd client;
     private final String clusterPrefix;
     private final ByteString keysPrefix;
-    private final KeyLeases leases;
-    private final Term term;
-    private final Recovery recovery;
+    private final RequestGate gate;
     private final Consumer<Message> replies;
     private final BiConsumer<String, String> log;
 
     /** @param log receives the kind and the text of each log line */
-    EtcdService(Etcd client, String clusterPrefix, KeyLeases leases, Term term, Recovery recovery,
-            Consumer<Message> replies, BiConsumer<String, String> log) {
+    public EtcdService(Etcd client, String clusterPrefix, RequestGate gate, Consumer<Message> replies,
+            BiConsumer<String, String> log) {
         this.client = client;
         this.clusterPrefix = clusterPrefix;
         this.keysPrefix = ByteString.copyFromUtf8(clusterPrefix + "keys/");
-        this.leases = leases;
-        this.term = term;
-        this.recovery = recovery;
+        this.gate = gate;
         this.replies = replies;
         this.log = log;
     }
 
-    void submit(Message request) {
+    public void submit(Message request) {
         JsonNode msgId = MissingNode.getInstance();
         try {
             ObjectNode body = (ObjectNode) Json.MAPPER.readTree(request.body());
@@ -56,7 +53,7 @@ final class EtcdService {
             if (body.path("type").asString("").equals("read_all")) {
                 list(prefix, to);
             } else {
-                send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body), term.lease()), to);
+                send(new EtcdCall(prefix, keysPrefix, KeyValueRequest.of(body)), to);
             }
         } catch (ServiceException refusal) {
             replies.accept(Answers.to(request, msgId, refusal.body()));
@@ -67,7 +64,7 @@ final class EtcdService {
     }
 
     private void list(ByteString prefix, Consumer<ObjectNode> to) {
-        if (!term.isKept() || recovery.allowsListings()) {
+        if (gate.allowsListings()) {
             new Listing(client, prefix, values -> to.accept(Answers.of("read_all_ok").set("value", values)),
                     result -> failed(result, to)).start();
         }
@@ -75,27 +72,14 @@ final class EtcdService {
 
     private void send(EtcdCall call, Consumer<ObjectNode> to) {
         if (call.keys() == 0) {
-            send(call, KeyLeases.NONE, to);
-            return;
+            send(call, Leases.NONE, to);
+        } else {
+            gate.admit(call.keys(), leases -> send(call, leases, to));
         }
-        if (!takesKeys()) {
-            return;
-        }
-        term.noticePause();
-        leases.take(call.keys(), lease -> {
-            if (lease != KeyLeases.NONE && takesKeys()) {
-                send(call, lease, to);
-            }
-        });
     }
 
-    private boolean takesKeys() {
-        return !term.isKept() || (term.lease() != KeyLeases.NONE && recovery.takesKeys());
-    }
-
-    /** @param lease keeps its keys */
-    private void send(EtcdCall call, long lease, Consumer<ObjectNode> to) {
-        client.call(KVGrpc.getTxnMethod(), call.transaction(lease), result -> {
+    private void send(EtcdCall call, Leases leases, Consumer<ObjectNode> to) {
+        client.call(KVGrpc.getTxnMethod(), call.transaction(leases), result -> {
             if (result.answer() != null) {
                 try {
                     to.accept(call.answer(result.answer()));
@@ -104,7 +88,7 @@ final class EtcdService {
                 }
             } else {
                 if (EtcdError.of(result.status()).text().equals(EtcdError.NO_LEASE)) {
-                    leases.forget(lease); // the repeated request gets a new lease
+                    gate.onExpired(leases);
                 }
                 failed(result, to);
             }

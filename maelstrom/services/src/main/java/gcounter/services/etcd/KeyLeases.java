@@ -20,8 +20,6 @@ import java.util.random.RandomGenerator;
  * retention by up to three and a half minutes. It may live longer still, because an election in etcd renews all leases.
  */
 final class KeyLeases {
-    /** No lease. */
-    static final long NONE = 0;
     /**
      * The most keys on a lease. For each put, etcd checks the user's permission for every key that is on the lease
      * already (since 3.4.44, 3.5.30 and 3.6.11). It also blocks while it deletes the keys of a lease.
@@ -72,7 +70,7 @@ final class KeyLeases {
 
     /**
      * @param count how many keys are put
-     * @param to    takes a lease for them, at once or later; {@link #NONE} if etcd grants none
+     * @param to    takes a lease for them, at once or later; {@link Etcd#NO_LEASE} if etcd grants none
      */
     void take(int count, LongConsumer to) {
         waiting.add(new Waiter(count, to));
@@ -127,7 +125,7 @@ final class KeyLeases {
         granting = false;
         Lease lease = grant == null ? null : new Lease(grant.getID(), requestedAt);
         if (lease == null || !lease.isFresh()) {
-            waiting.forEach(waiter -> waiter.to.accept(NONE));
+            waiting.forEach(waiter -> waiter.to.accept(Etcd.NO_LEASE));
             waiting.clear();
             return;
         }

@@ -1,7 +1,7 @@
 package gcounter.services.etcd;
 
 import gcounter.node.safeguard.Safeguard;
-import gcounter.services.etcd.StoreChoice.Seen;
+import gcounter.services.etcd.Members.Seen;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnRequest;
@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  * It has a login of its own, so no member can hold up or spoil that of another. For the client's thread. Times are
  * nanoseconds.
  */
-final class Member {
+public final class Member {
     /** A slow etcd gets up to twice the time for a call. A node whose calls take longer still is not ready anyway. */
     private static final int MOST_TIMEOUTS = 2;
     /** A probe's round trip says nothing after so many times {@link EtcdOptions#timeout}. */
@@ -47,6 +47,7 @@ final class Member {
     private final String etcdctl;
     private final MemberConnection connection;
     private final Login login;
+    private final StorePolicy policy;
     private final LongSupplier clock;
     private final long freshNanos;
     private final Patience callPatience;
@@ -74,8 +75,10 @@ final class Member {
     private long roundTrip;
     private long roundTripExpiresAt;
 
-    Member(URI name, InetAddress address, EtcdNetwork.Link link, EtcdOptions options, LongSupplier clock) {
+    Member(URI name, InetAddress address, EtcdNetwork.Link link, EtcdOptions options, StorePolicy policy,
+            LongSupplier clock) {
         this.name = name;
+        this.policy = policy;
         isOnIpv6 = address instanceof Inet6Address;
         label = EtcdOptions.label(name, address);
         etcdctl = options.etcdctl(name);
@@ -91,8 +94,8 @@ final class Member {
     /** Makes a call as the user, and learns from its result. An answer that is not from this store is a failure. */
     <Q, A> void call(MethodDescriptor<Q, A> method, Q request, Seen seen, Consumer<EtcdResult<A>> to) {
         long sentAt = clock.getAsLong();
-        login.send(method, request, callPatience, unchecked -> {
-            EtcdResult<A> result = checkRevision(unchecked.expecting(seen.store()), seen);
+        login.send(method, guard(request, seen.store()), callPatience, unchecked -> {
+            EtcdResult<A> result = checkRevision(unchecked.expecting(seen.store(), policy), seen);
             if (MemberConnection.showsHealth(method)) {
                 callNanos = clock.getAsLong() - sentAt;
                 wasAnswered = result.answer() != null;
@@ -102,6 +105,11 @@ final class Member {
             }
             to.accept(result);
         });
+    }
+
+    @SuppressWarnings("unchecked") // Q is TxnRequest there
+    private <Q> Q guard(Q request, Contents ours) {
+        return request instanceof TxnRequest transaction ? (Q) policy.guard(transaction, ours) : request;
     }
 
     /** A member that still commits may be unable to forward a renewal to the leader. */
@@ -133,11 +141,12 @@ final class Member {
         login.send(method, request, callPatience, to);
     }
 
-    /** Sends {@link StoreKey#probe}. Does nothing while another is in flight. */
-    void probe(TxnRequest probe, Seen seen, Consumer<EtcdResult<?>> to) {
+    /** Reads the store id, unless a probe is in flight. The read is linearizable, so it needs a majority. */
+    void probe(Seen seen, Consumer<EtcdResult<?>> to) {
         if (isProbing) {
             return;
         }
+        TxnRequest probe = TxnRequest.newBuilder().addSuccess(EtcdCall.range(policy.idKey())).build();
         isProbing = true;
         probedAt = clock.getAsLong();
         isProbeTimed = connection.isReady() && !login.isDue();
@@ -165,7 +174,7 @@ final class Member {
         if (result.answer() == null) {
             return;
         }
-        contents = StoreKey.contents(result.answer());
+        contents = new Contents(result.header().getClusterId(), EtcdCall.lastRead(result.answer()).getValue());
         id = result.header().getMemberId();
         revision = result.header().getRevision();
         probedFor = seen.store();
@@ -198,12 +207,12 @@ final class Member {
     }
 
     /** Returns whether it answers, and its contents are known. */
-    boolean serves() {
+    public boolean serves() {
         return health == Health.SERVES && contents.isKnown();
     }
 
     /** Returns whether it answers, and holds this store. */
-    boolean serves(Contents store) {
+    public boolean serves(Contents store) {
         return serves() && holds(store);
     }
 
@@ -212,20 +221,20 @@ final class Member {
         return contents.equals(store) && !behind.contains(new Holder(store, id));
     }
 
-    URI name() {
+    public URI name() {
         return name;
     }
 
-    boolean isOnIpv6() {
+    public boolean isOnIpv6() {
         return isOnIpv6;
     }
 
     /** Returns etcd's id of the member, which is the same at all its addresses. */
-    long id() {
+    public long id() {
         return id;
     }
 
-    Contents contents() {
+    public Contents contents() {
         return contents;
     }
 
@@ -235,12 +244,12 @@ final class Member {
     }
 
     /** Returns whether that probe was sent while this store was ours. */
-    boolean wasProbedFor(Contents store) {
+    public boolean wasProbedFor(Contents store) {
         return probedFor.equals(store);
     }
 
     /** Returns the start of a command line that reaches this member as the client does. */
-    String etcdctl() {
+    public String etcdctl() {
         return etcdctl;
     }
 

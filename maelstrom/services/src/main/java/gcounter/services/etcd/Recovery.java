@@ -127,9 +127,10 @@ final class Recovery {
 
     private void onPolled(KeyValue entry) {
         String found = entry.getValue().toStringUtf8();
-        String idPart = store.name().id() + "@";
-        String name = idPart + store.name().etcd();
-        boolean isNew = found.isEmpty() && store.generation() == 0;
+        StoreName named = StoreName.of(store);
+        String idPart = named.id() + "@";
+        String name = idPart + named.etcd();
+        boolean isNew = found.isEmpty() && named.generation() == 0;
         @Safeguard("a restored store stays closed for the life of a key")
         boolean mayOpen = isNew || (state == State.CLOSED && hasCome(opensAt));
         if (found.equals(name)) {
@@ -186,7 +187,7 @@ final class Recovery {
     }
 
     private TxnRequest.Builder put(String value) {
-        return TxnRequest.newBuilder().addSuccess(EtcdCall.put(key, ByteString.copyFromUtf8(value), KeyLeases.NONE));
+        return TxnRequest.newBuilder().addSuccess(EtcdCall.put(key, ByteString.copyFromUtf8(value), Etcd.NO_LEASE));
     }
 
     /** @param to gets what was read, if anything. It does not run after a failure, or if it is too late */
@@ -194,7 +195,7 @@ final class Recovery {
         Contents asked = store;
         client.call(KVGrpc.getTxnMethod(), transaction.build(), result -> {
             if (result.answer() != null && asked.equals(ours.get()) && state != State.OPEN) {
-                to.accept(StoreKey.lastRead(result.answer()));
+                to.accept(EtcdCall.lastRead(result.answer()));
             }
         });
     }

@@ -1,7 +1,10 @@
 package gcounter.services.etcd;
 
+import com.google.protobuf.ByteString;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.services.shell.CommandText;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,37 +18,24 @@ import java.util.function.BiConsumer;
  *
  * <ol>
  * <li>A starting node takes the store that wins the {@link Vote}, once an operator has given it an id. No rule can tell
- *     a new etcd from an emptied one. The keys of a test are new, so any etcd will do for those.
+ *     a new etcd from an emptied one.
  * <li>It never leaves that store by itself, because no rule can tell a restored store from an old copy. An operator
  *     sends it to another by writing a later generation of the id there. It goes once no member serves its own.
  * </ol>
  */
-final class StoreChoice {
+final class StoreChoice implements StorePolicy {
     private final StoreKey key;
     private final EtcdOptions options;
     private final BiConsumer<String, String> log;
     /** Later generations that our store has outlived. They are left over, and no stall may send the node there. */
     private final Set<Contents> outlived = new HashSet<>();
-    private volatile Seen seen = new Seen(Contents.UNKNOWN, 0);
     private volatile long refusedMembers;
     private volatile boolean lacksCounter;
 
-    /** Our store, and the newest revision that it has shown. A member that shows an older one later has lost data. */
-    record Seen(Contents store, long revision) {}
-
-    StoreChoice(StoreKey key, EtcdOptions options, BiConsumer<String, String> log) {
-        this.key = key;
+    StoreChoice(EtcdOptions options, BiConsumer<String, String> log) {
+        this.key = StoreKey.under(options.prefix());
         this.options = options;
         this.log = log;
-    }
-
-    /** Any thread. */
-    Contents ours() {
-        return seen.store;
-    }
-
-    Seen seen() {
-        return seen;
     }
 
     /** Returns how many members answer with something else. Any thread. */
@@ -55,82 +45,79 @@ final class StoreChoice {
 
     /** Returns whether a starting node has found no store id, and waits for one. Any thread. */
     boolean lacksCounter() {
-        return lacksCounter && !ours().isKnown();
+        return lacksCounter;
     }
 
-    boolean isServedBy(Member member) {
-        return member.serves(ours());
+    @Override
+    public ByteString idKey() {
+        return key.key();
     }
 
-    /** Takes the revision of a call. That of a probe must not count, or a clone that is ahead would oust our store. */
-    void onRevision(Contents store, long revision) {
-        if (store.equals(ours()) && revision > seen.revision) {
-            seen = new Seen(store, revision);
-        }
+    @Override
+    public TxnRequest guard(TxnRequest transaction, Contents ours) {
+        return key.guard(transaction, ours);
+    }
+
+    @Override
+    public boolean wasStopped(TxnResponse answer, Contents ours) {
+        return StoreKey.wasStopped(answer, ours);
+    }
+
+    /** If our store answers the probe, it has outlived the later generations that are known now. */
+    @Override
+    public Runnable beforeProbe(Contents ours, Collection<Member> members) {
+        List<Contents> successors = successors(ours, members);
+        return () -> outlived.addAll(successors);
     }
 
     /** Returns the later generations that members serve, and that the node may go to. */
-    List<Contents> successors(Collection<Member> members) {
-        return members.stream().filter(Member::serves).map(Member::contents).filter(this::isSuccessor).toList();
+    private List<Contents> successors(Contents ours, Collection<Member> members) {
+        return members.stream().filter(Member::serves).map(Member::contents)
+                .filter(found -> isSuccessor(found, ours)).toList();
     }
 
-    private boolean isSuccessor(Contents contents) {
-        return ours().hasId() && contents.succeeds(ours()) && !outlived.contains(contents);
+    private boolean isSuccessor(Contents found, Contents ours) {
+        return ours.isKnown() && StoreName.of(found).succeeds(StoreName.of(ours)) && !outlived.contains(found);
     }
 
-    /** Our store has answered a probe that was sent after these {@link #successors} were found. */
-    void onOutlived(List<Contents> successors) {
-        outlived.addAll(successors);
-    }
-
-    /**
-     * Decides anew.
-     *
-     * @param members   in the order of the options
-     * @param isWaiting whether a look-up or a probe that is in flight may still find the store
-     */
-    void update(Collection<Member> members, boolean isWaiting) {
-        if (ours().hasId()) {
-            successor(members).ifPresent(next -> move(next, members));
-            reportRefusals(members);
-        } else if (!ours().isKnown() && !isWaiting) {
-            start(members);
+    @Override
+    public Contents choose(Contents ours, Collection<Member> members, boolean isWaiting) {
+        if (!ours.isKnown()) {
+            return isWaiting ? ours : start(members);
         }
+        Contents next = isServed(ours, members) ? ours : move(ours, members);
+        reportRefusals(next, members);
+        return next;
     }
 
-    private void start(Collection<Member> members) {
+    private static boolean isServed(Contents store, Collection<Member> members) {
+        return members.stream().anyMatch(member -> member.serves(store));
+    }
+
+    private Contents start(Collection<Member> members) {
         List<Member> serving = members.stream().filter(Member::serves).toList();
         Vote vote = new Vote(options.members(), members);
         @Safeguard("a node starts on the store of the majority")
-        boolean needsVote = !options.erase();
-        Optional<Member> elected = serving.stream()
-                .filter(member -> !needsVote || vote.elects(member.contents())).findFirst();
-        if (elected.isPresent() && (elected.get().contents().hasId() || options.erase())) {
-            take(elected.get().contents(), members);
-        } else if (elected.isPresent() && serving.stream().map(Member::contents).noneMatch(Contents::hasId)) {
+        Optional<Member> elected = serving.stream().filter(member -> vote.elects(member.contents())).findFirst();
+        if (elected.isPresent() && elected.get().contents().hasId()) {
+            lacksCounter = false;
+            return elected.get().contents();
+        }
+        if (elected.isPresent() && serving.stream().map(Member::contents).noneMatch(Contents::hasId)) {
             offerToFound(elected.get());
         } else {
             serving.forEach(this::reportMinority);
         }
+        return Contents.UNKNOWN;
     }
 
-    private Optional<Contents> successor(Collection<Member> members) {
-        if (members.stream().anyMatch(this::isServedBy)) {
-            return Optional.empty();
-        }
-        return successors(members).stream().max(Comparator.comparingLong(Contents::generation));
-    }
-
-    private void move(Contents next, Collection<Member> members) {
-        log.accept("etcd store " + next, "This node leaves " + ours() + ", and goes on with " + next + ".");
-        take(next, members);
-    }
-
-    /** Expects the median of the members' revisions, so that a single clone decides nothing. */
-    private void take(Contents store, Collection<Member> members) {
-        List<Long> revisions = members.stream().filter(member -> member.serves(store)).map(Member::revision).sorted()
-                .toList();
-        seen = new Seen(store, revisions.get(revisions.size() / 2));
+    /** Returns the latest successor, or our store if there is none. */
+    private Contents move(Contents ours, Collection<Member> members) {
+        Optional<Contents> latest = successors(ours, members).stream()
+                .max(Comparator.comparingLong(found -> StoreName.of(found).generation()));
+        latest.ifPresent(next ->
+                log.accept("etcd store " + next, "This node leaves " + ours + ", and goes on with " + next + "."));
+        return latest.orElse(ours);
     }
 
     private void offerToFound(Member member) {
@@ -148,34 +135,36 @@ final class StoreChoice {
                 + "--store.");
     }
 
-    private void reportRefusals(Collection<Member> members) {
-        List<Member> refused = members.stream().filter(this::isRefused).toList();
-        boolean isServed = members.stream().anyMatch(this::isServedBy);
+    private void reportRefusals(Contents ours, Collection<Member> members) {
+        List<Member> refused = members.stream().filter(member -> isRefused(member, ours)).toList();
         refusedMembers = refused.stream().map(Member::id).distinct().count();
-        refused.forEach(member -> reportRefusal(member, isServed));
+        refused.forEach(member -> reportRefusal(member, ours, isServed(ours, members)));
     }
 
     /** A probe from before this store was ours proves nothing, and a successor is not refused yet. */
-    private boolean isRefused(Member member) {
-        return member.serves() && member.wasProbedFor(ours()) && !isServedBy(member) && !isSuccessor(member.contents());
+    private boolean isRefused(Member member, Contents ours) {
+        boolean servesAnother = member.serves() && member.wasProbedFor(ours) && !member.serves(ours);
+        return servesAnother && !isSuccessor(member.contents(), ours);
     }
 
-    private void reportRefusal(Member member, boolean isServed) {
+    private void reportRefusal(Member member, Contents ours, boolean isServed) {
         Contents found = member.contents();
-        String reason = found.equals(ours()) ? "it has shown an earlier state of " + found : "it holds " + found;
+        String reason = found.equals(ours) ? "it has shown an earlier state of " + found : "it holds " + found;
+        String advice = isServed ? adviceBeside(ours, found) : offerToGoOn(member, ours);
         log.accept("etcd refused " + member + isServed, "etcd at " + member + " is refused, because " + reason
-                + ", and this node uses " + ours() + ". " + (isServed ? adviceBesideOurs(found) : offerToGoOn(member)));
+                + ", and this node uses " + ours + ". " + advice);
     }
 
-    private String adviceBesideOurs(Contents found) {
-        return found.succeeds(ours())
+    private static String adviceBeside(Contents ours, Contents found) {
+        return StoreName.of(found).succeeds(StoreName.of(ours))
                 ? "To go on with that generation, stop the old store, and write a later one. Otherwise wipe the member."
                 : "Wipe that member, and let it join its cluster again or take it off --store.";
     }
 
-    private String offerToGoOn(Member member) {
+    private String offerToGoOn(Member member, Contents ours) {
+        String id = StoreName.of(ours).nextId(StoreName.of(member.contents()));
         return "Leave this node running, because it may have totals that the member lacks. If the node's store is gone "
                 + "for good, and the counter is to go on with this member's data, run: " + member.etcdctl() + " put "
-                + key + " " + CommandText.quoted(ours().nextId(member.contents()));
+                + key + " " + CommandText.quoted(id);
     }
 }

@@ -1,29 +1,16 @@
 package gcounter.services.etcd;
 
-import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import java.security.SecureRandom;
 
-/** The key that holds the store id, and the transactions that read and compare it. Immutable. */
-final class StoreKey {
-    private final ByteString key;
-    private final TxnRequest probe;
-
+/** The key that holds the store id, and the transactions that write and compare it. Immutable. */
+record StoreKey(ByteString key) {
     /** @param prefix as {@link EtcdOptions#prefix} */
-    StoreKey(String prefix) {
-        key = ByteString.copyFromUtf8(prefix + "store-id");
-        probe = TxnRequest.newBuilder().addSuccess(EtcdCall.range(key)).build();
-    }
-
-    /** Reads a member's contents. The read is linearizable, so only a member that reaches a majority answers. */
-    TxnRequest probe() {
-        return probe;
+    static StoreKey under(String prefix) {
+        return new StoreKey(ByteString.copyFromUtf8(prefix + "store-id"));
     }
 
     /**
@@ -36,19 +23,12 @@ final class StoreKey {
                 + etcdctl + " txn";
     }
 
-    /** Reads the answer to {@link #probe}. */
-    static Contents contents(TxnResponse answer) {
-        return new Contents(answer.getHeader().getClusterId(), lastRead(answer).getValue());
-    }
-
     /**
      * Makes the id a condition of a transaction, which then reads the id if it fails. An enclosing transaction would be
      * simpler, but etcd sends nested reads through its log, and does not hold nested puts against its quota.
      */
     TxnRequest guard(TxnRequest transaction, Contents store) {
-        boolean isOfATest = store.isKnown() && !store.hasId();
-        Compare isOurs = isOfATest ? EtcdCall.absent(key) : EtcdCall.holds(key, store.id());
-        TxnRequest.Builder guarded = transaction.toBuilder().addCompare(isOurs);
+        TxnRequest.Builder guarded = transaction.toBuilder().addCompare(EtcdCall.holds(key, store.id()));
         for (RequestOp.Builder otherwise : guarded.getFailureBuilderList()) {
             if (otherwise.hasRequestTxn()) {
                 otherwise.setRequestTxn(guard(otherwise.getRequestTxn(), store));
@@ -59,14 +39,8 @@ final class StoreKey {
 
     /** Returns whether a guarded transaction has changed nothing, because the member lacks the id. */
     static boolean wasStopped(TxnResponse answer, Contents store) {
-        boolean isOurs = store.isKnown() && lastRead(answer).getValue().equals(store.id());
+        boolean isOurs = store.isKnown() && EtcdCall.lastRead(answer).getValue().equals(store.id());
         return !answer.getSucceeded() && answer.getResponsesCount() > 0 && !isOurs;
-    }
-
-    /** Returns what a transaction's last operation has read; the default instance if that is nothing. */
-    static KeyValue lastRead(TxnResponse answer) {
-        ResponseOp last = Iterables.getLast(answer.getResponsesList(), ResponseOp.getDefaultInstance());
-        return Iterables.getFirst(last.getResponseRange().getKvsList(), KeyValue.getDefaultInstance());
     }
 
     @Override

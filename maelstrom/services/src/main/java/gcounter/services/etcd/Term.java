@@ -48,10 +48,9 @@ public final class Term {
     private final LongSupplier clock;
     private final InstantSource calendar;
     private final BiConsumer<String, String> log;
-    /** Null until the first {@link #tick}. */
-    private Instant startedAt;
+    private final Instant startedAt;
     private Instant ranAt;
-    private long lease = KeyLeases.NONE;
+    private long lease = Etcd.NO_LEASE;
     private long quarantinedAt;
     private boolean isCalling;
     private int terms = 1;
@@ -69,15 +68,11 @@ public final class Term {
         this.clock = clock;
         this.calendar = calendar;
         this.log = log;
-        this.ranAt = calendar.instant();
+        this.startedAt = calendar.instant();
+        this.ranAt = startedAt;
     }
 
-    /** Whether commits with keys need a term. That is so from the first {@link #tick} on, which only a daemon calls. */
-    boolean isKept() {
-        return startedAt != null;
-    }
-
-    /** Returns {@link KeyLeases#NONE} while there is none. */
+    /** Returns {@link Etcd#NO_LEASE} while there is none. */
     long lease() {
         return lease;
     }
@@ -89,14 +84,11 @@ public final class Term {
 
     /** Renews the lease, or asks for one. Once a second. */
     void tick() {
-        if (startedAt == null) {
-            startedAt = calendar.instant();
-        }
         noticePause();
         if (isCalling) {
             return;
         }
-        if (lease != KeyLeases.NONE) {
+        if (lease != Etcd.NO_LEASE) {
             renew();
         } else if (isFirstLeaseLate()) {
             lapse("Etcd has granted this node no lease within 30 s of its start.");
@@ -108,7 +100,7 @@ public final class Term {
     /** Call this before each commit with keys too, because that may come before the first tick after a pause. */
     void noticePause() {
         Instant now = calendar.instant();
-        if (isKept() && Duration.between(ranAt, now).compareTo(PAUSE) > 0) {
+        if (Duration.between(ranAt, now).compareTo(PAUSE) > 0) {
             noteBreak(clock.getAsLong());
             restartQuarantine();
         }
@@ -171,7 +163,7 @@ public final class Term {
     private void lapse(String why) {
         number = LAPSED;
         terms++;
-        lease = KeyLeases.NONE;
+        lease = Etcd.NO_LEASE;
         quarantinedAt = clock.getAsLong();
         onBreak.accept(quarantinedAt);
         log.accept("etcd term", why + " It refuses adds with keys for 5 s and until it has a lease, and then closes "

@@ -70,6 +70,6 @@ public final class NetworkFlags {
         }
         List<URI> members = etcd("--kv", text);
         return sound("--kv", () -> new EtcdOptions(members, "maelstrom-test/" + UUID.randomUUID() + "/",
-                Duration.ofSeconds(1), true));
+                Duration.ofSeconds(1)));
     }
 }

@@ -16,45 +16,45 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Asks a store and waits for the answers. */
-final class Asker {
+public final class Asker {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Semaphore waker = new Semaphore(0);
     private final Map<Long, JsonNode> answers = new HashMap<>();
     private long lastId;
 
-    Runnable waker() {
+    public Runnable waker() {
         return waker::release;
     }
 
     /** The answer without its {@code in_reply_to}. Fails if there is none before the deadline. */
-    JsonNode ask(Backend store, String client, String service, String openBody) throws InterruptedException {
+    public JsonNode ask(Backend store, String client, String service, String openBody) throws InterruptedException {
         JsonNode answer = ask(store, client, service, openBody, Await.DEADLINE_MILLIS);
         assertThat(answer).as("the answer of %s to %s", service, openBody).isNotNull();
         return answer;
     }
 
     /** The answer without its {@code in_reply_to}, or null when none came in so many milliseconds. */
-    JsonNode ask(Backend store, String client, String service, String openBody, long millis)
+    public JsonNode ask(Backend store, String client, String service, String openBody, long millis)
             throws InterruptedException {
         return ask(store, client, service, openBody, millis, () -> false);
     }
 
     /** @param silence whether it is known that there will be no answer */
-    JsonNode ask(Backend store, String client, String service, String openBody, long millis, BooleanSupplier silence)
-            throws InterruptedException {
+    public JsonNode ask(Backend store, String client, String service, String openBody, long millis,
+            BooleanSupplier silence) throws InterruptedException {
         return await(store, submit(store, client, service, openBody), millis, silence);
     }
 
     /** Sends a request without waiting, and returns its id. */
-    long submit(Backend store, String client, String service, String openBody) {
+    public long submit(Backend store, String client, String service, String openBody) {
         long id = ++lastId;
         String body = openBody + ",\"msg_id\":" + id + "}";
         store.submit(new Message(client, service, "", body.getBytes(StandardCharsets.UTF_8)));
         return id;
     }
 
-    JsonNode await(Backend store, long id, long millis, BooleanSupplier silence) throws InterruptedException {
+    public JsonNode await(Backend store, long id, long millis, BooleanSupplier silence) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (true) {
             store.drain(this::note);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Strings;
 import com.google.protobuf.ByteString;
 import gcounter.node.intake.Submitter;
+import gcounter.services.etcd.RequestGate.Leases;
 import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;
 import io.etcd.jetcd.api.TxnRequest;
@@ -24,9 +25,10 @@ class EtcdCallTest {
             keys.put(Strings.padStart(Integer.toString(i), Submitter.MAX_KEY, 'k'), Long.MAX_VALUE);
         }
         EtcdCall call = new EtcdCall(ByteString.copyFromUtf8(prefix + "seq-kv/"),
-                ByteString.copyFromUtf8(prefix + "keys/"), KeyValueRequest.of(cas), Long.MAX_VALUE);
+                ByteString.copyFromUtf8(prefix + "keys/"), KeyValueRequest.of(cas));
         Contents store = new Contents(1, ByteString.copyFromUtf8("id"));
-        TxnRequest sent = new StoreKey(prefix).guard(call.transaction(Long.MAX_VALUE), store);
+        Leases leases = new Leases(Long.MAX_VALUE, Long.MAX_VALUE);
+        TxnRequest sent = StoreKey.under(prefix).guard(call.transaction(leases), store);
 
         String advice = EtcdError.ALL.get("request is too large").advice();
 

@@ -38,7 +38,8 @@ class EtcdErrorTest {
 
     /** The expected reaction to an error. It gets the calls that the members have received, and the store's log. */
     private interface Reaction {
-        void verify(Asker asker, EtcdStore store, List<String> asked, List<String> logged) throws InterruptedException;
+        void verify(Asker asker, ScratchStore store, List<String> asked, List<String> logged)
+                throws InterruptedException;
     }
 
     @TestFactory
@@ -97,8 +98,8 @@ class EtcdErrorTest {
         Asker asker = new Asker();
         try (FakeMember first = new FakeMember(0, asked, status(row), DONE);
                 FakeMember second = new FakeMember(1, asked, DONE);
-                EtcdStore store = new EtcdStore(new EtcdOptions(List.of(first.uri(), second.uri()), "p/",
-                        Duration.ofMinutes(5), false, EtcdOptions.DEFAULT_RETENTION, Credentials.NONE, "u",
+                ScratchStore store = new ScratchStore(new EtcdOptions(List.of(first.uri(), second.uri()), "p/",
+                        Duration.ofMinutes(5), Credentials.NONE, "u",
                         () -> "secret"), asker.waker(), (kind, sentence) -> logged.add(sentence))) {
             expected.verify(asker, store, asked, logged);
         }

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,22 +28,18 @@ class EtcdIT {
 
     private final Asker asker = new Asker();
 
-    private EtcdStore store(EtcdMembers members, String prefix, boolean erase) {
-        return store(members, prefix, erase, Duration.ofSeconds(30));
+    private ScratchStore store(EtcdMembers members, String prefix) {
+        return store(members, prefix, Duration.ofSeconds(30));
     }
 
-    private EtcdStore store(EtcdMembers members, String prefix, boolean erase, Duration timeout) {
-        if (!erase) {
-            members.found(prefix);
-        }
-        return new EtcdStore(new EtcdOptions(members.uris(), prefix, timeout, erase), asker.waker(),
-                (kind, sentence) -> { });
+    private ScratchStore store(EtcdMembers members, String prefix, Duration timeout) {
+        return new ScratchStore(new EtcdOptions(members.uris(), prefix, timeout), asker.waker(), (kind, text) -> { });
     }
 
     /** For one client that waits for each answer, both stores are as good as the linearizable one in memory. */
     @Test
     void theAnswersAreThoseOfTheStoreInMemory() throws Exception {
-        try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore store = store(members, "a/", true)) {
+        try (EtcdMembers members = new EtcdMembers(1, directory); ScratchStore store = store(members, "a/")) {
             MemoryServices model = new MemoryServices(new Random(1));
             Random random = new Random(2);
             for (int i = 0; i < 200; i++) {
@@ -56,7 +50,7 @@ class EtcdIT {
                     assertThat(withoutText(answer)).as(body).isEqualTo(withoutText(expected));
                 }
             }
-            assertThat(EtcdStore.problem(members.options("any"))).isNull();
+            assertThat(ScratchStore.problem(members.options("any"))).isNull();
         }
     }
 
@@ -98,13 +92,13 @@ class EtcdIT {
 
     @Test
     void erasesOnlyItsOwnPrefixOnClose() throws Exception {
-        try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore kept = store(members, "b/", false)) {
+        try (EtcdMembers members = new EtcdMembers(1, directory); ScratchStore kept = store(members, "b/")) {
             asker.ask(kept, "n0", "lin-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
-            EtcdStore erased = store(members, "a/", true);
+            ScratchStore erased = store(members, "a/");
             asker.ask(erased, "n0", "lin-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
             erased.close();
             String read = "{\"type\":\"read\",\"key\":1";
-            try (EtcdStore empty = store(members, "a/", false)) {
+            try (ScratchStore empty = store(members, "a/")) {
                 assertThat(asker.ask(empty, "n0", "lin-kv", read).path("code").asInt()).isEqualTo(20);
             }
             assertThat(asker.ask(kept, "n0", "lin-kv", read).path("value").asInt()).isEqualTo(1);
@@ -114,7 +108,7 @@ class EtcdIT {
     @Test
     void listsAllKeysOfAServiceHoweverManyThereAre() throws Exception {
         int keys = 2 * Listing.PAGE + 1;
-        try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore store = store(members, "a/", false)) {
+        try (EtcdMembers members = new EtcdMembers(1, directory); ScratchStore store = store(members, "a/")) {
             asker.ask(store, "n0", "lin-kv", "{\"type\":\"write\",\"key\":\"other\",\"value\":1");
             assertThat(list(store)).as("of another service").isEmpty();
             members.put("a/seq-kv/no text", "1");
@@ -130,7 +124,7 @@ class EtcdIT {
         }
     }
 
-    private JsonNode list(EtcdStore store) throws InterruptedException {
+    private JsonNode list(ScratchStore store) throws InterruptedException {
         return asker.ask(store, "n0", "seq-kv", "{\"type\":\"read_all\"").path("value");
     }
 
@@ -140,9 +134,9 @@ class EtcdIT {
         String write = "{\"type\":\"write\",\"key\":1,\"value\":1";
         try (EtcdMembers ours = new EtcdMembers(1, Files.createDirectory(directory.resolve("ours")));
                 EtcdMembers other = new EtcdMembers(1, Files.createDirectory(directory.resolve("other")));
-                EtcdStore store = new EtcdStore(new EtcdOptions(List.of(ours.uris().get(0), other.uris().get(0)), "a/",
-                        Duration.ofSeconds(30), false), asker.waker(), (kind, sentence) -> log.add(sentence))) {
-            ours.found("a/");
+                ScratchStore store = new ScratchStore(
+                        new EtcdOptions(List.of(ours.uris().get(0), other.uris().get(0)), "a/", Duration.ofSeconds(30)),
+                        asker.waker(), (kind, sentence) -> log.add(sentence))) {
             asker.ask(store, "n0", "seq-kv", write);
             ours.kill(0);
 
@@ -156,36 +150,12 @@ class EtcdIT {
         }
     }
 
-    /** With so long a timeout there is no further probe, so only the request itself can notice the other id. */
-    @ParameterizedTest
-    @ValueSource(strings = {"{\"type\":\"write\",\"key\":1,\"value\":2", "{\"type\":\"read\",\"key\":1",
-        "{\"type\":\"read_all\"", "{\"type\":\"cas\",\"key\":1,\"from\":1,\"to\":2,\"keys\":{\"k\":1}",
-        "{\"type\":\"cas\",\"key\":1,\"from\":1,\"to\":2,\"create_if_not_exists\":true",
-        "{\"type\":\"cas\",\"key\":2,\"from\":1,\"to\":2,\"create_if_not_exists\":true"})
-    void eachRequestComparesTheStoreId(String request) throws Exception {
-        List<String> log = new ArrayList<>();
-        try (EtcdMembers members = new EtcdMembers(1, directory);
-                EtcdStore store = new EtcdStore(new EtcdOptions(members.uris(), "a/", Duration.ofMinutes(5), false),
-                        asker.waker(), (kind, sentence) -> log.add(sentence))) {
-            members.found("a/");
-            asker.ask(store, "n0", "seq-kv", "{\"type\":\"write\",\"key\":1,\"value\":1");
-            members.put("a/store-id", "another");
-
-            assertThat(asker.ask(store, "n0", "seq-kv", request, Await.DEADLINE_MILLIS, () -> !log.isEmpty())).isNull();
-
-            assertThat(log).singleElement().asString().contains(EtcdError.NO_STORE_ID);
-            members.put("a/store-id", store.name().id());
-            assertThat(asker.ask(store, "n0", "seq-kv", "{\"type\":\"read\",\"key\":1").path("value").asInt()).isOne();
-            assertThat(members.keys()).as("the id and the value").isEqualTo(2);
-        }
-    }
-
     /** Counts by compare-and-swap, with retries. After a lost reply, it reads the value. */
     @Test
     @Thorough
     void nothingIsLostOrDoneTwiceWhenMembersAreKilled() throws Exception {
         try (EtcdMembers members = new EtcdMembers(3, directory);
-                EtcdStore store = store(members, "c/", false, Duration.ofSeconds(1))) {
+                ScratchStore store = store(members, "c/", Duration.ofSeconds(1))) {
             asker.ask(store, "n0", "seq-kv", "{\"type\":\"write\",\"key\":1,\"value\":0");
             for (int i = 0; i < 150; i++) {
                 if (i == 50) {
@@ -211,7 +181,7 @@ class EtcdIT {
                 + "\":1}";
     }
 
-    private void swap(EtcdStore store, int from) throws InterruptedException {
+    private void swap(ScratchStore store, int from) throws InterruptedException {
         String client = "n" + from % 2;
         for (int attempt = 0; attempt < 60; attempt++) {
             JsonNode answer = asker.ask(store, client, "seq-kv", cas(from, from), 1000);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import gcounter.services.kv.Backend;
-import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
@@ -16,12 +15,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -29,6 +31,7 @@ import tools.jackson.databind.ObjectMapper;
 @Execution(ExecutionMode.CONCURRENT)
 class EtcdKeysIT {
     private static final int KNOWN = 1000;
+    private static final Duration RETENTION = Duration.ofMinutes(10);
 
     @TempDir
     private Path directory;
@@ -37,13 +40,17 @@ class EtcdKeysIT {
     private final List<String> told = new ArrayList<>();
 
     private EtcdStore store(EtcdMembers members) {
-        return store(members, asker, EtcdOptions.DEFAULT_RETENTION);
+        return store(members, asker, RETENTION);
     }
 
     private EtcdStore store(EtcdMembers members, Asker to, Duration retention) {
         members.found("c/");
-        return new EtcdStore(new EtcdOptions(members.uris(), "c/", Duration.ofSeconds(30), false, retention,
-                Credentials.NONE, null, null), to.waker(), (kind, sentence) -> told.add(sentence));
+        EtcdOptions options = new EtcdOptions(members.uris(), "c/", Duration.ofMinutes(5));
+        EtcdStore store = new EtcdStore(options, retention, to.waker(), (kind, sentence) -> told.add(sentence));
+        store.tick();
+        String noKey = cas("none", 0, 1, "\"none\":1");
+        Await.value("a term and an open store", () -> to.ask(store, "n0", "seq-kv", noKey, 200), Objects::nonNull);
+        return store;
     }
 
     private static String cas(String slot, int from, int to, String keys) {
@@ -106,7 +113,7 @@ class EtcdKeysIT {
     void ofTwoStoresThatBringTheSameKeyOneWins() throws Exception {
         try (EtcdMembers members = new EtcdMembers(3, directory); EtcdStore one = store(members)) {
             Asker second = new Asker();
-            EtcdStore other = store(members, second, EtcdOptions.DEFAULT_RETENTION);
+            EtcdStore other = store(members, second, RETENTION);
             assertDone(ask(one, create("n0", 0, "")));
             assertDone(second.ask(other, "n1", "seq-kv", create("n1", 0, "")));
             int[] totals = new int[2];
@@ -147,6 +154,27 @@ class EtcdKeysIT {
                     () -> !told.isEmpty())).as("not carried out").isNull();
             assertDone(ask(store, next));
             assertDone(ask(store, cas("n0", 2, 3, "\"c\":1")));
+        }
+    }
+
+    /** With so long a timeout there is no further probe, so only the request itself can notice the other id. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"type\":\"write\",\"key\":1,\"value\":2", "{\"type\":\"read\",\"key\":1",
+        "{\"type\":\"read_all\"", "{\"type\":\"cas\",\"key\":1,\"from\":1,\"to\":2,\"keys\":{\"k\":1}",
+        "{\"type\":\"cas\",\"key\":1,\"from\":1,\"to\":2,\"create_if_not_exists\":true",
+        "{\"type\":\"cas\",\"key\":2,\"from\":1,\"to\":2,\"create_if_not_exists\":true"})
+    void eachRequestComparesTheStoreId(String request) throws Exception {
+        try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore store = store(members)) {
+            ask(store, "{\"type\":\"write\",\"key\":1,\"value\":1");
+            members.put("c/store-id", "another");
+
+            assertThat(asker.ask(store, "n0", "seq-kv", request, Await.DEADLINE_MILLIS, () -> !told.isEmpty()))
+                    .isNull();
+
+            assertThat(told).singleElement().asString().contains(EtcdError.NO_STORE_ID);
+            members.put("c/store-id", store.name().id());
+            assertThat(ask(store, "{\"type\":\"read\",\"key\":1").path("value").asInt()).isOne();
+            assertThat(members.keys()).as("the id, keys-complete and the value").isEqualTo(3);
         }
     }
 }

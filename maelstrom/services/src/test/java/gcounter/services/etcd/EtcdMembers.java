@@ -118,13 +118,13 @@ public final class EtcdMembers implements Closeable {
                 .collect(Collectors.joining(","));
     }
 
-    /** The options for a client of these members that needs no store id. */
+    /** The options for a client of these members. */
     EtcdOptions options(String prefix) {
         return options(uris(), prefix);
     }
 
     private EtcdOptions options(List<URI> members, String prefix) {
-        return new EtcdOptions(members, prefix, Duration.ofSeconds(5), true, EtcdOptions.DEFAULT_RETENTION,
+        return new EtcdOptions(members, prefix, Duration.ofSeconds(5),
                 credentials == null ? Credentials.NONE : credentials, null, null);
     }
 

@@ -183,7 +183,7 @@ public final class EtcdOperator {
 
     /** A new client logs in first, and so waits for a leader. Without one, a change of members hangs for a minute. */
     private <Q, A> EtcdResult<A> result(List<URI> asked, MethodDescriptor<Q, A> method, Q request) {
-        EtcdOptions options = new EtcdOptions(asked, "", Duration.ofMinutes(1), true, EtcdOptions.DEFAULT_RETENTION,
+        EtcdOptions options = new EtcdOptions(asked, "", Duration.ofMinutes(1),
                 members.options("").credentials(), USER, () -> password);
         try (EtcdClient client = new EtcdClient(options, () -> { }, (kind, sentence) -> { })) {
             return client.ask(method, request);

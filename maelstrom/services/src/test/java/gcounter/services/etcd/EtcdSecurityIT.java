@@ -36,22 +36,22 @@ class EtcdSecurityIT {
     private final List<String> told = new ArrayList<>();
 
     private static EtcdOptions options(EtcdMembers members, Path authority, Path certificate, Path key) {
-        return new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30), false, EtcdOptions.DEFAULT_RETENTION,
+        return new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30),
                 new Credentials(authority, certificate, key), null, null);
     }
 
     /** @param password of the user root; null for no user */
     private static EtcdOptions options(EtcdMembers members, String password) {
-        return new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30), false, EtcdOptions.DEFAULT_RETENTION,
+        return new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30),
                 Credentials.NONE, password == null ? null : "root", password == null ? null : () -> password);
     }
 
-    private JsonNode write(EtcdStore store) throws InterruptedException {
+    private JsonNode write(ScratchStore store) throws InterruptedException {
         return asker.ask(store, "n0", "lin-kv", WRITE);
     }
 
-    private EtcdStore store(EtcdOptions options) {
-        return new EtcdStore(options, asker.waker(), (kind, sentence) -> told.add(sentence));
+    private ScratchStore store(EtcdOptions options) {
+        return new ScratchStore(options, asker.waker(), (kind, sentence) -> told.add(sentence));
     }
 
     @Test
@@ -59,15 +59,14 @@ class EtcdSecurityIT {
         TestAuthority authority = new TestAuthority(directory.resolve("ours"));
         Credentials own = authority.issue("client");
         try (EtcdMembers members = new EtcdMembers(3, directory, authority.issue("etcd"));
-                EtcdStore store = store(options(members, own.authority(), own.certificate(), own.key()))) {
-            members.found("a/");
+                ScratchStore store = store(options(members, own.authority(), own.certificate(), own.key()))) {
             assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
-            assertThat(EtcdStore.problem(options(members, own.authority(), null, null)))
+            assertThat(ScratchStore.problem(options(members, own.authority(), null, null)))
                     .as("without a certificate").isNotNull();
             Credentials foreign = new TestAuthority(directory.resolve("theirs")).issue("client");
-            assertThat(EtcdStore.problem(options(members, own.authority(), foreign.certificate(), foreign.key())))
+            assertThat(ScratchStore.problem(options(members, own.authority(), foreign.certificate(), foreign.key())))
                     .as("with another's").isNotNull();
-            assertThat(EtcdStore.problem(options(members, foreign.authority(), own.certificate(), own.key())))
+            assertThat(ScratchStore.problem(options(members, foreign.authority(), own.certificate(), own.key())))
                     .contains("PKIX path");
         }
     }
@@ -78,9 +77,8 @@ class EtcdSecurityIT {
         Credentials stranger = new TestAuthority(directory.resolve("theirs")).issue("client");
         Credentials known = authority.issue("client");
         try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"));
-                EtcdStore store = store(options(members, authority.certificate(), stranger.certificate(),
+                ScratchStore store = store(options(members, authority.certificate(), stranger.certificate(),
                         stranger.key()))) {
-            members.found("a/");
             assertThat(asker.ask(store, "n0", "lin-kv", WRITE, Await.DEADLINE_MILLIS, () -> !told.isEmpty())).isNull();
             Files.move(known.certificate(), stranger.certificate(), StandardCopyOption.REPLACE_EXISTING);
             Files.move(known.key(), stranger.key(), StandardCopyOption.REPLACE_EXISTING);
@@ -107,13 +105,12 @@ class EtcdSecurityIT {
     @Test
     void logsInOnceAuthenticationIsOnAndAgainWhenTheTokenIsForgotten() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory, null, "--bcrypt-cost", "4");
-                EtcdStore store = store(options(members, "secret"))) {
-            members.found("a/");
+                ScratchStore store = store(options(members, "secret"))) {
             assertThat(write(store)).as("while authentication is off").hasToString("{\"type\":\"write_ok\"}");
             createRoot(members);
             enable(members);
-            assertThat(EtcdStore.problem(options(members, null))).contains("user name is empty");
-            assertThat(EtcdStore.problem(options(members, "guess"))).contains("no login: ");
+            assertThat(ScratchStore.problem(options(members, null))).contains("user name is empty");
+            assertThat(ScratchStore.problem(options(members, "guess"))).contains("no login: ");
             assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
             forgetTokens(members);
             assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
@@ -125,9 +122,8 @@ class EtcdSecurityIT {
     void logsInWhenEtcdTakesTheCertificateForAnotherUser() throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("ours"));
         try (EtcdMembers members = new EtcdMembers(1, directory, authority.issue("etcd"), "--bcrypt-cost", "4");
-                EtcdStore store = store(new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30), false,
-                        EtcdOptions.DEFAULT_RETENTION, authority.issue("n0"), "root", () -> "secret"))) {
-            members.found("a/");
+                ScratchStore store = store(new EtcdOptions(members.uris(), "a/", Duration.ofSeconds(30),
+                        authority.issue("n0"), "root", () -> "secret"))) {
             assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");
             createRoot(members);
             enable(members);
@@ -143,10 +139,9 @@ class EtcdSecurityIT {
         try (EtcdMembers members = new EtcdMembers(1, directory, null, "--bcrypt-cost", "4", "--auth-token",
                 "jwt,sign-method=RS256,ttl=10m,pub-key=" + directory.resolve("jwt.pub") + ",priv-key="
                         + directory.resolve("jwt.key"))) {
-            members.found("a/");
             createRoot(members);
             enable(members);
-            try (EtcdStore store = store(options(members, "secret"));
+            try (ScratchStore store = store(options(members, "secret"));
                     EtcdClient admin = new EtcdClient(options(members, "secret"), () -> { }, (kind, text) -> { })) {
                 for (int i = 0; i < 3; i++) {
                     assertThat(write(store)).hasToString("{\"type\":\"write_ok\"}");

@@ -1,19 +1,16 @@
 package gcounter.services.etcd;
 
-import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseOp;
+import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
@@ -40,15 +37,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A fake member of etcd that gives scripted responses, and records the requests. */
-final class FakeMember implements Closeable {
+public final class FakeMember implements Closeable {
     /** No answer, on a connection that stays. */
     static final Object NEVER = "never";
 
-    /** The answer to the client's probes: a store id. */
+    /** The answer to the client's probes. */
     private static final TxnResponse PROBED = TxnResponse.newBuilder()
-            .addResponses(ResponseOp.newBuilder().setResponseRange(RangeResponse.newBuilder()
-                    .addKvs(KeyValue.newBuilder().setValue(ByteString.copyFromUtf8("0-1")).setModRevision(1))))
-            .build();
+            .setHeader(ResponseHeader.newBuilder().setClusterId(1)).build();
 
     private final String name;
     private final List<String> asked;
@@ -70,7 +65,7 @@ final class FakeMember implements Closeable {
      * @param asked   takes what it is asked
      * @param answers what transactions come to, one after the other: an answer, or the status that they fail with
      */
-    FakeMember(int number, List<String> asked, Object... answers) throws IOException {
+    public FakeMember(int number, List<String> asked, Object... answers) throws IOException {
         this.name = "m" + number + " ";
         this.asked = asked;
         this.answers = new ConcurrentLinkedQueue<>(List.of(answers));
@@ -79,14 +74,14 @@ final class FakeMember implements Closeable {
                 .addService(ServerInterceptors.intercept(new Sizes(), new TokenCheck())).build().start();
     }
 
-    URI uri() {
+    public URI uri() {
         return URI.create("http://127.0.0.1:" + server.getPort() + "/");
     }
 
     private final class Transactions extends KVGrpc.KVImplBase {
         @Override
         public void txn(TxnRequest request, StreamObserver<TxnResponse> to) {
-            if (request.getCompareCount() == 0) {
+            if (request.getSuccess(0).getRequestRange().getKey().toStringUtf8().endsWith("/probe")) {
                 answer(PROBED, to);
                 return;
             }
@@ -100,7 +95,7 @@ final class FakeMember implements Closeable {
         }
 
         private static String kind(TxnRequest request) {
-            if (request.getCompareCount() > 1) { // one is that of the store id
+            if (request.getCompareCount() > 0) {
                 return "cas";
             }
             return request.getSuccess(0).hasRequestPut() ? "write" : "read";

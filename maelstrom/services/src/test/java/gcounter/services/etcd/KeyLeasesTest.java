@@ -43,7 +43,7 @@ class KeyLeasesTest {
     @BeforeEach
     void start() throws IOException {
         member = new FakeMember(0, asked);
-        client = new EtcdClient(new EtcdOptions(List.of(member.uri()), "p/", Duration.ofMinutes(5), false),
+        client = new EtcdClient(new EtcdOptions(List.of(member.uri()), "p/", Duration.ofMinutes(5)),
                 () -> { }, (kind, sentence) -> { });
     }
 
@@ -130,7 +130,7 @@ class KeyLeasesTest {
         leases(RETENTION).take(ONE_KEY, taken::add);
         now = WINDOW.toNanos();
         arrive();
-        assertThat(taken).containsExactly(KeyLeases.NONE);
+        assertThat(taken).containsExactly(Etcd.NO_LEASE);
     }
 
     @Test
@@ -153,6 +153,6 @@ class KeyLeasesTest {
         leases.take(ONE_KEY, taken::add);
         leases.take(ONE_KEY, taken::add);
         arrive();
-        assertThat(taken).containsExactly(KeyLeases.NONE, KeyLeases.NONE);
+        assertThat(taken).containsExactly(Etcd.NO_LEASE, Etcd.NO_LEASE);
     }
 }

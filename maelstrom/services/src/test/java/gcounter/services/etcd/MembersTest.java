@@ -51,13 +51,14 @@ class MembersTest {
     private static final String FOREIGN_ID = "a";
     private static final String SLOT = "p/seq-kv/n0";
     private static final TxnRequest COMMIT = TxnRequest.newBuilder()
-            .addSuccess(EtcdCall.put(ByteString.copyFromUtf8(SLOT), ByteString.EMPTY, KeyLeases.NONE)).build();
+            .addSuccess(EtcdCall.put(ByteString.copyFromUtf8(SLOT), ByteString.EMPTY, Etcd.NO_LEASE)).build();
 
     private final Timeline time = new Timeline();
     private final Cluster ours = cluster(OUR_CLUSTER, Data.OURS);
     private final List<Server> servers = new ArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
+    private StoreChoice choice;
     private EtcdClient client;
 
     enum Layout {
@@ -109,10 +110,11 @@ class MembersTest {
     private void connect(Map<String, List<Server>> hosts, Security security, Random random) {
         List<URI> names = hosts.keySet().stream().map(host -> URI.create("http://" + host + ":2379/")).toList();
         boolean logsIn = security == Security.LOGIN;
-        EtcdOptions options = new EtcdOptions(names, "p/", Duration.ofSeconds(1), false, EtcdOptions.DEFAULT_RETENTION,
+        EtcdOptions options = new EtcdOptions(names, "p/", Duration.ofSeconds(1),
                 Credentials.NONE, logsIn ? "u" : null, logsIn ? () -> "secret" : null);
-        client = new EtcdClient(options, executor -> new SimulatedMembers(time, random, executor, hosts), time::nanos,
-                () -> time.after(0, () -> client.drain()), (kind, sentence) -> log.add(sentence));
+        choice = new StoreChoice(options, (kind, sentence) -> log.add(sentence));
+        client = new EtcdClient(options, choice, executor -> new SimulatedMembers(time, random, executor, hosts),
+                time::nanos, () -> time.after(0, () -> client.drain()), (kind, sentence) -> log.add(sentence));
     }
 
     private void connect(int count) {
@@ -199,7 +201,7 @@ class MembersTest {
         if (schedule.hasOneAddress()) {
             load(random.nextInt(1000, 20_000));
             if (schedule.fault == Fault.IS_REPLACED) {
-                servers.get(0).cluster.data().put(ID_KEY, client.store().nextId(Contents.UNKNOWN));
+                servers.get(0).cluster.data().put(ID_KEY, StoreName.of(client.store()).nextId(StoreName.UNKNOWN));
             }
             heal(servers.get(0), schedule.roundTrip);
         }
@@ -315,7 +317,7 @@ class MembersTest {
 
         assertServedBy(restored);
         assertThat(client.store().id().toStringUtf8()).isEqualTo(ID + ".1");
-        assertThat(client.refusedMembers()).isZero();
+        assertThat(choice.refusedMembers()).isZero();
     }
 
     @Test
@@ -397,7 +399,7 @@ class MembersTest {
 
         assertServedBy(restored);
         assertThat(servers.subList(0, 2)).allMatch(server -> server.transactions == 0);
-        assertThat(client.refusedMembers()).isEqualTo(2);
+        assertThat(choice.refusedMembers()).isEqualTo(2);
     }
 
     /** Each letter is a name: our store, an old copy, an empty etcd, or a dead address. Capitals are one member. */
@@ -728,15 +730,15 @@ class MembersTest {
     void countsRefusedMembersWhileTheyAnswer(Data held) {
         connect(5);
         load(2000);
-        assertThat(client.refusedMembers()).isZero();
+        assertThat(choice.refusedMembers()).isZero();
 
         restart(3, 5, cluster(OTHER_CLUSTER, held));
         load(2 * RECOVERY);
-        assertThat(client.refusedMembers()).isEqualTo(2);
+        assertThat(choice.refusedMembers()).isEqualTo(2);
 
         servers.get(3).isDead = true;
         restart(4, 5, ours);
         load(RECOVERY);
-        assertThat(client.refusedMembers()).isZero();
+        assertThat(choice.refusedMembers()).isZero();
     }
 }

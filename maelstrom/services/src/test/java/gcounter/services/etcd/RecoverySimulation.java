@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.services.etcd.FaultyEtcd.Fault;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -71,7 +72,7 @@ final class RecoverySimulation {
     }
 
     private void start(int node) {
-        daemons[node] = new SimulatedDaemon(NODES.get(node), NODES, EtcdOptions.DEFAULT_RETENTION, etcd, time, random);
+        daemons[node] = new SimulatedDaemon(NODES.get(node), NODES, Duration.ofMinutes(10), etcd, time, random);
     }
 
     private void checkRecovery(double rate) {

@@ -77,9 +77,10 @@ final class RestoreSimulation {
 
         Process(String node) {
             List<URI> names = hosts.keySet().stream().map(host -> URI.create("http://" + host + ":2379/")).toList();
-            EtcdOptions options = new EtcdOptions(names, PREFIX, Duration.ofSeconds(1), false);
+            EtcdOptions options = new EtcdOptions(names, PREFIX, Duration.ofSeconds(1));
             this.node = node;
-            client = new EtcdClient(options, executor -> new SimulatedMembers(time, random, executor, hosts),
+            client = new EtcdClient(options, new StoreChoice(options, (kind, sentence) -> { }),
+                    executor -> new SimulatedMembers(time, random, executor, hosts),
                     time::nanos, () -> time.after(0, this::wake), (kind, sentence) -> { });
             daemon = new SimulatedDaemon(node, NODES, Duration.ofMillis(RETENTION), client, client::store, time,
                     random);

@@ -33,8 +33,8 @@ class RestoreSimulationTest {
     @Thorough
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            a node starts on the store of the majority | false
-            a node leaves its store only for a later generation | return hasId() && !equals(store);
+            a node starts on the store of the majority | serving.stream().findFirst()
+            a node leaves its store only for a later generation | return !id.isEmpty() && !equals(other);
             a store that went back is not used | return false;
             a generation starts the replica anew | false
             a claim keeps the larger of the stored and the remembered total | return Math.max(inherited, 0);

@@ -100,7 +100,7 @@ final class SimulatedDaemon implements Outbox {
         term = new Term(link, leases::forgetUpTo, this::nanos, () -> Instant.ofEpochMilli(time.now()),
                 (kind, sentence) -> { });
         recovery = new Recovery(link, ours, PREFIX, leases.life(), this::nanos, (kind, sentence) -> { });
-        store = new EtcdService(link, PREFIX, leases, term, recovery, this::onAnswer, (kind, sentence) -> {
+        store = new EtcdService(link, PREFIX, new KeyGate(term, recovery, leases), this::onAnswer, (kind, sentence) -> {
             throw new AssertionError(sentence);
         });
         submitter = new Submitter(intake, intake.lane(0), this::nanos, FlusherSettings.MAX_WAITING);

@@ -30,9 +30,8 @@ class SizeWatchTest {
     void start() throws IOException {
         member = new FakeMember(0, new ArrayList<>());
         member.statusNeedsLogin = true;
-        client = new EtcdClient(new EtcdOptions(List.of(member.uri()), "p/", Duration.ofMinutes(1), false,
-                EtcdOptions.DEFAULT_RETENTION, Credentials.NONE, "u", () -> "secret"),
-                () -> { }, (kind, sentence) -> { });
+        client = new EtcdClient(new EtcdOptions(List.of(member.uri()), "p/", Duration.ofMinutes(1),
+                Credentials.NONE, "u", () -> "secret"), () -> { }, (kind, sentence) -> { });
         watch = new SizeWatch(client, () -> now, (kind, sentence) -> warnings.add(sentence));
     }
 

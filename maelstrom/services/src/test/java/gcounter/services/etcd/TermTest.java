@@ -45,13 +45,13 @@ class TermTest {
 
         run(5);
         assertThat(term.number()).isEqualTo(Term.LAPSED);
-        assertThat(term.lease()).isEqualTo(KeyLeases.NONE);
+        assertThat(term.lease()).isEqualTo(Etcd.NO_LEASE);
         assertThat(events).containsExactly("etcd term");
         assertThat(breaks).isNotEmpty();
 
         run(2);
         assertThat(term.number()).isEqualTo(2);
-        assertThat(term.lease()).isNotEqualTo(KeyLeases.NONE);
+        assertThat(term.lease()).isNotEqualTo(Etcd.NO_LEASE);
     }
 
     /** In the last case, the request for a lease has waited in the process. */
@@ -94,6 +94,6 @@ class TermTest {
         etcd.start(FaultyEtcd.Fault.DOWN, secondsWithoutEtcd * 1000L);
         run(secondsWithoutEtcd + 2);
         assertThat(term.number()).isEqualTo(number);
-        assertThat(term.lease()).isNotEqualTo(KeyLeases.NONE);
+        assertThat(term.lease()).isNotEqualTo(Etcd.NO_LEASE);
     }
 }

@@ -23,7 +23,7 @@ import gcounter.maelstrom.workload.InitHandshake;
 import gcounter.maelstrom.workload.OperationMix;
 import gcounter.maelstrom.workload.RequestWriter;
 import gcounter.maelstrom.workload.UnsolicitedReplies;
-import gcounter.services.etcd.EtcdStore;
+import gcounter.services.etcd.ScratchStore;
 import gcounter.services.kv.Backend;
 import gcounter.services.kv.MemoryServices;
 import gcounter.services.log.RateLimitedLog;
@@ -83,7 +83,7 @@ final class TestBed {
         network = new SimulatedNetwork(options.network().latency(), networkFaults, counts, messages, seeds.split());
         RandomGenerator staleness = seeds.split();
         services = options.network().etcd() == null ? new MemoryServices(staleness)
-                : new EtcdStore(options.network().etcd(), inbox::wake,
+                : new ScratchStore(options.network().etcd(), inbox::wake,
                         new RateLimitedLog(console::line, clock::now)::limited);
         boolean maelstrom = options.demands().rules() == RuleSet.MAELSTROM;
         ClientRegistry registry = new ClientRegistry();

@@ -19,7 +19,7 @@ import gcounter.maelstrom.store.HistoryFile;
 import gcounter.maelstrom.store.JepsenLog;
 import gcounter.maelstrom.store.MaelstromResults;
 import gcounter.maelstrom.store.TestDirectory;
-import gcounter.services.etcd.EtcdStore;
+import gcounter.services.etcd.ScratchStore;
 import gcounter.services.flags.FileErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -108,7 +108,7 @@ public final class TestRun {
     }
 
     private Verdict runWithProgress() throws TestException, InterruptedException, IOException {
-        String problem = options.network().etcd() == null ? null : EtcdStore.problem(options.network().etcd());
+        String problem = options.network().etcd() == null ? null : ScratchStore.problem(options.network().etcd());
         if (problem != null) {
             throw new TestException("No member of etcd answers: " + problem + ".");
         }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests the store against fake members, with responses that a healthy etcd seldom gives. */
-class EtcdStoreTest {
+class ScratchStoreTest {
     private static final TxnResponse DONE = response(6).setSucceeded(true).build();
 
     private final List<FakeMember> servers = new ArrayList<>();
@@ -50,10 +50,10 @@ class EtcdStoreTest {
     private Duration timeout = Duration.ofSeconds(30);
     private Credentials credentials = Credentials.NONE;
     private String user;
-    private EtcdStore store;
+    private ScratchStore store;
 
     private EtcdOptions options() {
-        return new EtcdOptions(members, "p/", timeout, false, EtcdOptions.DEFAULT_RETENTION,
+        return new EtcdOptions(members, "p/", timeout,
                 credentials, user, user == null ? null : () -> "secret");
     }
 
@@ -75,7 +75,7 @@ class EtcdStoreTest {
 
     private JsonNode ask(String service, String openBody, BooleanSupplier silence) throws InterruptedException {
         if (store == null) {
-            store = new EtcdStore(options(), asker.waker(), (kind, sentence) -> told.add(sentence));
+            store = new ScratchStore(options(), asker.waker(), (kind, sentence) -> told.add(sentence));
         }
         return asker.ask(store, "n0", service, openBody, Await.DEADLINE_MILLIS, silence);
     }
@@ -202,7 +202,7 @@ class EtcdStoreTest {
         assertThat(askInVain(CAS)).isNull();
         assertThat(told).containsExactly("etcd can't be reached at http://127.0.0.1:" + members.get(0).getPort()
                 + ": nothing listens there.");
-        assertThat(EtcdStore.problem(options()))
+        assertThat(ScratchStore.problem(options()))
                 .isEqualTo(EtcdOptions.label(members.get(0)) + " says: nothing listens there");
     }
 
@@ -249,7 +249,7 @@ class EtcdStoreTest {
         members.add(URI.create("http://a:1/"));
         Path file = Path.of("none.pem");
         assertThatThrownBy(() -> new Credentials(null, file, null)).hasMessageContaining("together");
-        assertThatThrownBy(() -> new EtcdOptions(members, "p/", timeout, false, EtcdOptions.DEFAULT_RETENTION,
+        assertThatThrownBy(() -> new EtcdOptions(members, "p/", timeout,
                 credentials, "u", null)).hasMessageContaining("together");
         user = "u";
         assertThat(options().toString()).doesNotContain("secret");

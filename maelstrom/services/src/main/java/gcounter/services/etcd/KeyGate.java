@@ -1,0 +1,38 @@
+package gcounter.services.etcd;
+
+import java.util.function.Consumer;
+
+/**
+ * Lets a commit with keys go to etcd only while the process has a {@link Term}, the {@link Recovery} has found the store
+ * open, and {@link KeyLeases} has a lease for the keys. For the client's thread.
+ */
+record KeyGate(Term term, Recovery recovery, KeyLeases leases) implements RequestGate {
+    @Override
+    public boolean allowsListings() {
+        return recovery.allowsListings();
+    }
+
+    @Override
+    public void admit(int keys, Consumer<Leases> send) {
+        if (!isOpen()) {
+            return;
+        }
+        long termLease = term.lease(); // a commit that waits for a grant must not pass in a later term
+        term.noticePause();
+        leases.take(keys, lease -> {
+            if (lease != Etcd.NO_LEASE && isOpen()) {
+                send.accept(new Leases(lease, termLease));
+            }
+        });
+    }
+
+    private boolean isOpen() {
+        return term.lease() != Etcd.NO_LEASE && recovery.takesKeys();
+    }
+
+    /** The repeated commit gets a new lease. */
+    @Override
+    public void onExpired(Leases expired) {
+        leases.forget(expired.ofKeys());
+    }
+}
