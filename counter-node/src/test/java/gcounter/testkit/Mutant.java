@@ -20,7 +20,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Changes the source of the node or of this module, compiles it, and loads it with the tests beside the original. */
+/** Changes the source of the node, the services or this module, and loads it with the tests beside the original. */
 public final class Mutant {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -20,8 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -32,8 +33,8 @@ import javax.tools.ToolProvider;
  * is named by its {@link Safeguard} mark. Any method can also be named as {@code Class.method}.
  */
 final class SourcePlaces extends TreeScanner<Void, CompilationUnitTree> {
-    private static final SourcePlaces ALL =
-            parse(Repository.path("counter-node/src"), Path.of("src").toAbsolutePath());
+    private static final SourcePlaces ALL = parse(Repository.path("counter-node/src"),
+            Repository.path("maelstrom/services/src/main"), Path.of("src").toAbsolutePath());
 
     private final Map<String, Place> marks = new HashMap<>();
     private final Map<String, Place> methods = new HashMap<>();
@@ -52,11 +53,15 @@ final class SourcePlaces extends TreeScanner<Void, CompilationUnitTree> {
         return place;
     }
 
-    private static SourcePlaces parse(Path node, Path module) {
+    private static SourcePlaces parse(Path... directories) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
-                Stream<Path> paths = Stream.concat(Files.walk(node), Files.walk(module))) {
-            List<Path> sources = paths.filter(path -> path.toString().endsWith(".java")).distinct().toList();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            Set<Path> sources = new TreeSet<>();
+            for (Path directory : directories) {
+                try (Stream<Path> paths = Files.walk(directory)) {
+                    paths.filter(path -> path.toString().endsWith(".java")).forEach(sources::add);
+                }
+            }
             JavacTask task = (JavacTask) compiler.getTask(null, files, null, null, null,
                     files.getJavaFileObjectsFromPaths(sources));
             SourcePlaces places = new SourcePlaces(Trees.instance(task).getSourcePositions());

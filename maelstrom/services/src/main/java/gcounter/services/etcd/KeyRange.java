@@ -16,7 +16,7 @@ public final class KeyRange {
     }
 
     /** The first key after this one. */
-    static ByteString after(ByteString key) {
+    public static ByteString after(ByteString key) {
         return key.concat(SMALLEST);
     }
 }
