@@ -3,10 +3,10 @@ package gcounter.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import gcounter.daemon.store.EtcdStore;
 import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.etcd.EtcdOptions;
-import gcounter.services.etcd.EtcdStore;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import io.etcd.jetcd.api.KVGrpc;

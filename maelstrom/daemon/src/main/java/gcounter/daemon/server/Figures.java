@@ -1,12 +1,12 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.store.Term;
 import gcounter.node.crdt.GCounter;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherStats;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.store.SeqKv;
 import gcounter.services.etcd.StoreSize;
-import gcounter.services.etcd.Term;
 import java.util.Map;
 import java.util.TreeMap;
 

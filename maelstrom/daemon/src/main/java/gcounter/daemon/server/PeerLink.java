@@ -1,7 +1,7 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.store.StoreName;
 import gcounter.node.wire.Outbox;
-import gcounter.services.etcd.StoreName;
 import gcounter.services.json.Json;
 import gcounter.services.lines.NodeLink;
 import io.netty.channel.Channel;

@@ -1,13 +1,13 @@
 package gcounter.daemon.server;
 
 import com.google.common.primitives.Bytes;
+import gcounter.daemon.store.EtcdStore;
+import gcounter.daemon.store.StoreName;
+import gcounter.daemon.store.Term;
 import gcounter.node.intake.Event;
 import gcounter.node.store.SeqKv;
 import gcounter.node.wire.ByteBuilder;
-import gcounter.services.etcd.EtcdStore;
-import gcounter.services.etcd.StoreName;
 import gcounter.services.etcd.StoreSize;
-import gcounter.services.etcd.Term;
 import gcounter.services.json.Json;
 import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;

@@ -1,6 +1,6 @@
 package gcounter.daemon.server;
 
-import gcounter.services.etcd.EtcdStore;
+import gcounter.daemon.store.EtcdStore;
 import gcounter.services.etcd.StoreSize;
 
 /** What is known of the store just now, for the handlers and the metrics. Any thread. */

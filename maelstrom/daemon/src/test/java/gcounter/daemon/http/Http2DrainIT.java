@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.Daemons;
+import gcounter.daemon.store.EtcdStore;
 import gcounter.services.etcd.EtcdOptions;
-import gcounter.services.etcd.EtcdStore;
 import gcounter.services.tls.Credentials;
 import gcounter.services.tls.TestAuthority;
 import gcounter.testkit.Await;

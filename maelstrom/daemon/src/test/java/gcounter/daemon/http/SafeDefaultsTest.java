@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.daemon.http.StillServer.Answer;
 import gcounter.daemon.server.HttpRules;
-import gcounter.services.etcd.Term;
+import gcounter.daemon.store.Term;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,4 +1,4 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import gcounter.testkit.TestSize;
 import java.io.IOException;

@@ -1,7 +1,8 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.services.etcd.Etcd;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,9 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.Message;
+import gcounter.services.etcd.EtcdNetwork;
+import gcounter.services.etcd.EtcdResult;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;

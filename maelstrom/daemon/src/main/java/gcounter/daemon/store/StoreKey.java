@@ -1,6 +1,9 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import com.google.protobuf.ByteString;
+import gcounter.services.etcd.Contents;
+import gcounter.services.etcd.EtcdCall;
+import gcounter.services.etcd.EtcdOptions;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;

@@ -1,7 +1,12 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.services.etcd.Etcd;
+import gcounter.services.etcd.EtcdClient;
+import gcounter.services.etcd.EtcdOptions;
+import gcounter.services.etcd.EtcdResult;
+import gcounter.services.etcd.FakeMember;
 import gcounter.testkit.Await;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;

@@ -1,10 +1,13 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
 import com.google.protobuf.ByteString;
 import gcounter.node.intake.Submitter;
+import gcounter.services.etcd.Contents;
+import gcounter.services.etcd.EtcdCall;
+import gcounter.services.etcd.EtcdError;
 import gcounter.services.etcd.RequestGate.Leases;
 import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;

@@ -1,9 +1,9 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.daemon.store.FaultyEtcd.Fault;
 import gcounter.node.keyed.KeyedAdds;
-import gcounter.services.etcd.FaultyEtcd.Fault;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;

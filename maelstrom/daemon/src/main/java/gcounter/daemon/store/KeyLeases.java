@@ -1,5 +1,6 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
+import gcounter.services.etcd.Etcd;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;

@@ -1,6 +1,8 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import gcounter.node.safeguard.Safeguard;
+import gcounter.services.etcd.Contents;
+import gcounter.services.etcd.Member;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;

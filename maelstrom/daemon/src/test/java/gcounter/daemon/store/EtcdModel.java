@@ -1,6 +1,7 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import com.google.protobuf.ByteString;
+import gcounter.services.etcd.KeyRange;
 import gcounter.services.json.Json;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KeyValue;

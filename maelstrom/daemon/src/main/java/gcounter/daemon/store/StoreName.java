@@ -1,7 +1,8 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import com.google.common.primitives.Longs;
 import gcounter.node.safeguard.Safeguard;
+import gcounter.services.etcd.Contents;
 import java.util.Objects;
 
 /**

@@ -1,4 +1,4 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,10 @@ import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import gcounter.node.wire.Outbox;
+import gcounter.services.etcd.Contents;
+import gcounter.services.etcd.Etcd;
+import gcounter.services.etcd.EtcdResult;
+import gcounter.services.etcd.EtcdService;
 import gcounter.services.json.Json;
 import gcounter.services.message.Message;
 import io.grpc.MethodDescriptor;

@@ -1,12 +1,16 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
-import gcounter.services.etcd.SimulatedMembers.Cluster;
-import gcounter.services.etcd.SimulatedMembers.Server;
+import gcounter.daemon.store.SimulatedMembers.Cluster;
+import gcounter.daemon.store.SimulatedMembers.Server;
+import gcounter.services.etcd.Etcd;
+import gcounter.services.etcd.EtcdCall;
+import gcounter.services.etcd.EtcdClient;
+import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.TestSize;
 import io.etcd.jetcd.api.KVGrpc;

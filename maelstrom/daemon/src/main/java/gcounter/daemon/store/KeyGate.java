@@ -1,5 +1,7 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
+import gcounter.services.etcd.Etcd;
+import gcounter.services.etcd.RequestGate;
 import java.util.function.Consumer;
 
 /**

@@ -1,6 +1,6 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
-import static gcounter.services.etcd.SimulatedDaemon.Caller.onSuccess;
+import static gcounter.daemon.store.SimulatedDaemon.Caller.onSuccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.keyed.KeyedAdds;

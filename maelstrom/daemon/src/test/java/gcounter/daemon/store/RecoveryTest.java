@@ -1,8 +1,9 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import gcounter.services.etcd.Contents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import gcounter.node.safeguard.Safeguard;
+import gcounter.services.etcd.Etcd;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;

@@ -1,5 +1,10 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
+import gcounter.services.etcd.EtcdClient;
+import gcounter.services.etcd.EtcdOptions;
+import gcounter.services.etcd.EtcdService;
+import gcounter.services.etcd.SizeWatch;
+import gcounter.services.etcd.StoreSize;
 import gcounter.services.kv.Backend;
 import gcounter.services.kv.ReplyQueue;
 import gcounter.services.message.Message;

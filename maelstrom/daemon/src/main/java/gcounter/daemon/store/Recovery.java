@@ -1,7 +1,11 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import com.google.protobuf.ByteString;
 import gcounter.node.safeguard.Safeguard;
+import gcounter.services.etcd.Contents;
+import gcounter.services.etcd.Etcd;
+import gcounter.services.etcd.EtcdCall;
+import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.shell.CommandText;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KVGrpc;

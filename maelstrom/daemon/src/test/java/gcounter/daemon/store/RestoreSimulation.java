@@ -1,13 +1,15 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
-import static gcounter.services.etcd.SimulatedDaemon.Caller.onSuccess;
-import static gcounter.services.etcd.SimulatedDaemon.PREFIX;
+import static gcounter.daemon.store.SimulatedDaemon.Caller.onSuccess;
+import static gcounter.daemon.store.SimulatedDaemon.PREFIX;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.daemon.store.SimulatedMembers.Cluster;
+import gcounter.daemon.store.SimulatedMembers.Server;
 import gcounter.node.intake.Event;
 import gcounter.node.keyed.KeyedAdds;
-import gcounter.services.etcd.SimulatedMembers.Cluster;
-import gcounter.services.etcd.SimulatedMembers.Server;
+import gcounter.services.etcd.EtcdClient;
+import gcounter.services.etcd.EtcdOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,5 +1,7 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
+import gcounter.services.etcd.Etcd;
+import gcounter.services.etcd.EtcdResult;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;

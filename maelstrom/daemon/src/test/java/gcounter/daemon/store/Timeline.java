@@ -1,4 +1,4 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import java.util.Comparator;
 import java.util.PriorityQueue;

@@ -1,8 +1,12 @@
-package gcounter.services.etcd;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import gcounter.services.etcd.Asker;
+import gcounter.services.etcd.EtcdError;
+import gcounter.services.etcd.EtcdMembers;
+import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.kv.Backend;
 import gcounter.testkit.Await;
 import io.etcd.jetcd.api.KVGrpc;
