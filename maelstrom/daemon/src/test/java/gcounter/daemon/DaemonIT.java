@@ -8,9 +8,8 @@ import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
-import gcounter.daemon.server.MemoryStore;
+import gcounter.daemon.store.Store;
 import gcounter.services.Fixtures;
-import gcounter.services.kv.Backend;
 import gcounter.services.kv.ImmediateBackend;
 import gcounter.services.message.Message;
 import gcounter.testkit.Await;
@@ -27,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -351,18 +349,13 @@ class DaemonIT {
     void aDaemonLeavesTheStoreAloneUntilItHasAllItsAddresses() throws Exception {
         daemons.start("n0");
         List<Message> calls = new CopyOnWriteArrayList<>();
-        Backend store = new ImmediateBackend() {
-            @Override
-            public Set<String> names() {
-                return Set.of(MemoryStore.SERVICE);
-            }
-
+        class Unused extends ImmediateBackend implements Store {
             @Override
             public Message answer(Message request) {
                 calls.add(request);
                 throw new IllegalStateException("no call is expected");
             }
-        };
+        }
         HostAndPort free = Fixtures.freeAddress();
         DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), free, daemons.address("n0"),
                 SAFE, null, null, "memory", 10, 4096, 600, 0, 8);
@@ -371,7 +364,7 @@ class DaemonIT {
                 readWithoutAnswer(free);
             }
         }, "n0");
-        Daemon second = new Daemon(options, waker -> store, MemoryStore.SERVICE, earlyClient, reason -> { });
+        Daemon second = new Daemon(options, waker -> new Unused(), earlyClient, reason -> { });
 
         assertThatThrownBy(second::start).hasMessageContaining("can't listen");
         second.stop();
@@ -391,15 +384,14 @@ class DaemonIT {
 
     @Test
     void anExceptionOfTheStoreEndsTheDaemon() throws Exception {
-        Backend broken = (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(),
-                new Class<?>[] {Backend.class}, (proxy, method, arguments) -> {
+        Store broken = (Store) Proxy.newProxyInstance(Store.class.getClassLoader(),
+                new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
                     throw new IllegalStateException("broken store");
                 });
         CompletableFuture<String> reason = new CompletableFuture<>();
         DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, SAFE, null, null,
                 "memory", 1, 256, 1, 0, 1);
-        Daemon daemon = new Daemon(options, waker -> broken, MemoryStore.SERVICE, new Log(line -> { }, "n0"),
-                reason::complete);
+        Daemon daemon = new Daemon(options, waker -> broken, new Log(line -> { }, "n0"), reason::complete);
         daemon.start();
         assertThat(reason.get()).contains("thread loop", "broken store");
         daemon.stop();

@@ -5,8 +5,8 @@ import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.server.MemoryStore;
+import gcounter.daemon.store.Store;
 import gcounter.services.Fixtures;
-import gcounter.services.kv.Backend;
 import gcounter.services.tls.Credentials;
 import gcounter.testkit.Await;
 import java.io.Closeable;
@@ -28,7 +28,7 @@ public final class Daemons implements Closeable {
     private final Map<String, HostAndPort> addresses = new LinkedHashMap<>();
     private final Map<String, Daemon> daemons = new HashMap<>();
     private Credentials tls;
-    private Function<Runnable, Backend> store = waker -> new MemoryStore(RETENTION);
+    private Function<Runnable, Store> store = waker -> new MemoryStore(RETENTION);
     private int clients = 50;
     private int idleSeconds = 60;
     private int drainSeconds;
@@ -55,8 +55,8 @@ public final class Daemons implements Closeable {
         return this;
     }
 
-    public Daemons store(Function<Runnable, Backend> backend) {
-        store = backend;
+    public Daemons store(Function<Runnable, Store> factory) {
+        store = factory;
         return this;
     }
 
@@ -90,7 +90,7 @@ public final class Daemons implements Closeable {
         HttpRules rules = new HttpRules(true, List.of());
         Daemon daemon = new Daemon(new DaemonOptions(node, cluster, peers, own, ANYWHERE, rules, ANYWHERE, tls,
                 "memory", clients, 4096, idleSeconds, drainSeconds, 8),
-                store, MemoryStore.SERVICE, new Log(told::add, node),
+                store, new Log(told::add, node),
                 reason -> told.add(node + ": " + reason));
         daemon.start();
         daemons.put(node, daemon);

@@ -32,7 +32,7 @@ class DepartedNodesIT {
         DaemonOptions options = new DaemonOptions(node, "gcounter", Map.of(), ANYWHERE, ANYWHERE,
                 new HttpRules(true, List.of()), null, null, "etcd", 10, 4096, 600, 0, 8);
         Daemon daemon = new Daemon(options,
-                waker -> new EtcdStore(etcd, Daemons.RETENTION, waker, (kind, sentence) -> { }), "seq-kv",
+                waker -> new EtcdStore(etcd, Daemons.RETENTION, waker, (kind, sentence) -> { }),
                 new Log(line -> { }, node), reason -> { });
         daemon.start();
         Daemons.awaitReady(HostAndPort.fromParts("127.0.0.1", daemon.addresses().get(1).getPort()));

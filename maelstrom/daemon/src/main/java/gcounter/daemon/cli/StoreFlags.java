@@ -5,12 +5,11 @@ import gcounter.daemon.server.Log;
 import gcounter.daemon.server.Loopback;
 import gcounter.daemon.server.MemoryStore;
 import gcounter.daemon.store.EtcdStore;
-import gcounter.node.store.SeqKv;
+import gcounter.daemon.store.Store;
 import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.flags.NetworkFlags;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.OptionSections.Section;
-import gcounter.services.kv.Backend;
 import gcounter.services.tls.Credentials;
 import java.net.URI;
 import java.nio.file.Path;
@@ -99,17 +98,12 @@ final class StoreFlags {
         return !store.equals(MEMORY);
     }
 
-    /** The backend's service that serves as seq-kv. */
-    String service() {
-        return isShared() ? SeqKv.SERVICE : MemoryStore.SERVICE;
-    }
-
     /**
      * Returns a factory that makes the store from a task that wakes its reader.
      *
      * @throws OptionRules.InvalidOptionException when the flags don't make sense
      */
-    Function<Runnable, Backend> backend(BiConsumer<String, String> log) {
+    Function<Runnable, Store> factory(BiConsumer<String, String> log) {
         OptionRules.requireRange("--key-retention", retention, 1, OptionRules.MOST_SECONDS);
         OptionRules.require(cluster.matches("[A-Za-z0-9_.-]{1,64}"), "--cluster is '" + cluster
                 + "', but has to be 1 to 64 letters, digits, '_', '.', '-'");

@@ -29,7 +29,6 @@ import java.util.concurrent.Semaphore;
  */
 public final class ClientLimits {
     // Each kind may take one in so many bytes of the heap.
-    static final int STORED_KEYS_SHARE = 5;
     private static final int WAITING_SHARE = 3;
     private static final int CONNECTIONS_SHARE = 5;
     private static final int BUDGET_SHARE = 8;

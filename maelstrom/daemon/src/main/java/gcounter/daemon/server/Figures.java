@@ -1,5 +1,6 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.store.Store;
 import gcounter.daemon.store.Term;
 import gcounter.node.crdt.GCounter;
 import gcounter.node.flusher.Flusher;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  * @param storeErrors  how many of the store's replies were indefinite errors
  * @param storeSize    how full the store is
  * @param refused      how many members of etcd are refused for what they hold
- * @param keyPause     as {@link StoreState#closedSeconds}
+ * @param keyPause     as {@link Store#closedSeconds}
  * @param totals       of each node of the cluster and of those that have left it, as known here
  * @param flusher      the flusher's counters
  * @param repeatedAdds how many adds had keys under which they were counted before
@@ -43,7 +44,7 @@ public record Figures(String node, String store, boolean draining, boolean open,
 
     /** Flusher. */
     public static Figures of(DaemonOptions options, Flusher flusher, KeyedAdds keyedAdds, NetworkOutbox outbox,
-                      StoreState store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {
+                      Store store, boolean draining, ClientLimits limits, Map<String, PeerLink> peers) {
         Map<String, Long> totals = new TreeMap<>();
         flusher.totals().forEach((entry, total) ->
                 totals.merge(KeyedAdds.nodeOf(entry), total, GCounter::saturatedSum));
@@ -51,13 +52,18 @@ public record Figures(String node, String store, boolean draining, boolean open,
         Map<String, Boolean> up = new TreeMap<>();
         peers.forEach((name, link) -> up.put(name, link.isUp()));
         SeqKv kv = flusher.store();
-        long keyPause = store.closedSeconds();
-        boolean isLapsed = store.term() == Term.LAPSED && keyPause == 0; // in a pause, no other node takes keys either
-        String storeProblem = store.lacksCounter() ? StoreState.NO_COUNTER
-                : isLapsed ? Term.WHILE_LAPSED : StoreWatch.problem(kv, outbox.recentAdds());
+        String storeProblem = problem(store, kv, outbox.recentAdds());
         return new Figures(options.node(), options.store(), draining, flusher.isReady(), storeProblem, kv.waited(),
-                kv.errors(), store.size(), store.refusedMembers(), keyPause, totals, flusher.stats(),
+                kv.errors(), store.size(), store.refusedMembers(), store.closedSeconds(), totals, flusher.stats(),
                 keyedAdds.repeated(), outbox.lineOutcomes(), limits.connectedClients(), limits.budget().used(),
                 limits.budget().limit(), up);
+    }
+
+    private static String problem(Store store, SeqKv kv, RecentAdds recentAdds) {
+        if (store.lacksCounter()) {
+            return Store.NO_COUNTER;
+        }
+        boolean isLapsed = store.term() == Term.LAPSED && store.closedSeconds() == 0; // else no node takes keys
+        return isLapsed ? Term.WHILE_LAPSED : StoreWatch.problem(kv, recentAdds);
     }
 }

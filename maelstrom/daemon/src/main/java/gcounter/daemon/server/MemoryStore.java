@@ -1,5 +1,6 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.store.Store;
 import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.ImmediateBackend;
@@ -19,9 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
  * A store in this process: the workbench's linearizable store, extended by {@code read_all}. Totals die with the
  * process. One thread only.
  */
-public final class MemoryStore extends ImmediateBackend {
-    /** The service that serves as seq-kv. */
-    public static final String SERVICE = "lin-kv";
+public final class MemoryStore extends ImmediateBackend implements Store {
+    /** The keys of adds may take one in so many bytes of the heap. */
+    private static final int HEAP_SHARE = 5;
     /** The objects that remember a key, or a commit, in bytes. */
     private static final int ENTRY_BYTES = 160;
 
@@ -39,8 +40,7 @@ public final class MemoryStore extends ImmediateBackend {
 
     /** @param retention how long it remembers the keys of adds */
     public MemoryStore(Duration retention) {
-        long shareOfHeap = Runtime.getRuntime().maxMemory() / ClientLimits.STORED_KEYS_SHARE;
-        this(retention, shareOfHeap);
+        this(retention, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     }
 
     MemoryStore(Duration retention, long maxKeyBytes) {
@@ -49,14 +49,9 @@ public final class MemoryStore extends ImmediateBackend {
         this.maxKeyBytes = maxKeyBytes;
     }
 
-    /** Whether the keys of adds leave room for more. Any thread. */
-    boolean hasRoomForKeys() {
-        return System.nanoTime() - fullUntil >= 0;
-    }
-
     @Override
-    public Set<String> names() {
-        return Set.of(SERVICE);
+    public boolean hasRoomForKeys() {
+        return System.nanoTime() - fullUntil >= 0;
     }
 
     @Override
@@ -66,7 +61,7 @@ public final class MemoryStore extends ImmediateBackend {
             return Answers.to(request, body.path("msg_id"), Answers.of("read_all_ok").set("value", values()));
         }
         keys.add(body.path("key").asString(""));
-        Message reply = services.answer(request);
+        Message reply = ask(request.body());
         if (!body.path("keys").isEmpty() && json(reply).path("type").asString("").equals("cas_ok")) {
             count(body.path("keys"));
         }
@@ -89,13 +84,16 @@ public final class MemoryStore extends ImmediateBackend {
         ObjectNode values = Json.MAPPER.createObjectNode();
         for (String key : keys) {
             String read = Json.MAPPER.createObjectNode().put("type", "read").put("key", key).toString();
-            JsonNode found = json(services.answer(
-                    new Message("", SERVICE, "", read.getBytes(StandardCharsets.UTF_8))));
+            JsonNode found = json(ask(read.getBytes(StandardCharsets.UTF_8)));
             if (found.has("value")) {
                 values.set(key, found.path("value"));
             }
         }
         return values;
+    }
+
+    private Message ask(byte[] body) {
+        return services.answer(new Message("", "lin-kv", "", body));
     }
 
     private static JsonNode json(Message message) {

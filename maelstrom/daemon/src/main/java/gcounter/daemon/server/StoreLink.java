@@ -1,27 +1,23 @@
 package gcounter.daemon.server;
 
 import com.google.common.primitives.Bytes;
-import gcounter.daemon.store.EtcdStore;
+import gcounter.daemon.store.Store;
 import gcounter.daemon.store.StoreName;
-import gcounter.daemon.store.Term;
 import gcounter.node.intake.Event;
 import gcounter.node.store.SeqKv;
 import gcounter.node.wire.ByteBuilder;
-import gcounter.services.etcd.StoreSize;
 import gcounter.services.json.Json;
-import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The connection to the store that serves as seq-kv. It runs on one of the event loops. */
-public final class StoreLink implements StoreState {
+/** Carries calls and answers between the flusher and the {@link Store}. It runs on one of the event loops. */
+public final class StoreLink {
     private final EventExecutor loop;
     private final String node;
-    private final String service;
-    private final Backend backend;
+    private final Store store;
     private final Consumer<Event> intake;
     private final Runnable serve;
     private final Consumer<String> useStore;
@@ -31,68 +27,38 @@ public final class StoreLink implements StoreState {
     private volatile StoreName name = StoreName.UNKNOWN;
 
     /**
-     * @param backendFactory creates the backend, given the callback that the backend runs when answers are ready
-     * @param service        the name of the backend's service that serves as seq-kv
-     * @param intake         receives the answers
-     * @param serve          gives the flusher a turn
-     * @param useStore       gets each store id in a turn of the flusher, before the first answer from that store
+     * @param factory  creates the store, given the task that the store runs when answers are ready
+     * @param intake   receives the answers
+     * @param serve    gives the flusher a turn
+     * @param useStore gets each store id in a turn of the flusher, before the first answer from that store
      */
-    public StoreLink(EventExecutor loop, String node, Function<Runnable, Backend> backendFactory, String service,
-            Consumer<Event> intake, Runnable serve, Consumer<String> useStore) {
+    public StoreLink(EventExecutor loop, String node, Function<Runnable, Store> factory, Consumer<Event> intake,
+            Runnable serve, Consumer<String> useStore) {
         this.loop = loop;
         this.node = node;
-        this.service = service;
-        this.backend = backendFactory.apply(() -> execute(this::drain));
+        this.store = factory.apply(() -> execute(this::drain));
         this.intake = intake;
         this.serve = serve;
         this.useStore = useStore;
     }
 
-    /** Keeps etcd's {@link Term} alive from now on. Call this before the first {@link #call}. */
+    public Store store() {
+        return store;
+    }
+
+    /** Call this before the first {@link #call}. */
     public void start() {
-        if (backend instanceof EtcdStore etcd) {
-            execute(etcd::tick);
-            loop.scheduleWithFixedDelay(Watchdog.vital(etcd::tick), 1, 1, TimeUnit.SECONDS);
-        }
-    }
-
-    @Override
-    public int term() {
-        return backend instanceof EtcdStore etcd ? etcd.term() : 1;
-    }
-
-    @Override
-    public long closedSeconds() {
-        return backend instanceof EtcdStore etcd ? etcd.closedSeconds() : 0;
-    }
-
-    @Override
-    public boolean lacksCounter() {
-        return backend instanceof EtcdStore etcd && etcd.lacksCounter();
-    }
-
-    @Override
-    public boolean lacksGeneration() {
-        return backend instanceof EtcdStore etcd && etcd.lacksGeneration();
-    }
-
-    @Override
-    public boolean awaitsOtherNodes() {
-        return backend instanceof EtcdStore etcd && etcd.awaitsOtherNodes();
+        execute(store::tick);
+        loop.scheduleWithFixedDelay(Watchdog.vital(store::tick), 1, 1, TimeUnit.SECONDS);
     }
 
     /** Asks the store; see {@link gcounter.node.wire.Outbox#call}. Any thread. */
     void call(byte[] bodyStart, long messageId) {
         byte[] body = Bytes.concat(bodyStart, ByteBuilder.utf8(",\"msg_id\":" + messageId + '}'));
         execute(() -> {
-            backend.submit(new Message(node, service, "", body));
+            store.submit(new Message(node, SeqKv.SERVICE, "", body));
             drain();
         });
-    }
-
-    @Override
-    public boolean hasRoomForKeys() {
-        return !(backend instanceof MemoryStore memory) || memory.hasRoomForKeys();
     }
 
     /** Identifies the flusher's store, so that nodes on different ones don't mix. Any thread. */
@@ -100,18 +66,8 @@ public final class StoreLink implements StoreState {
         return name;
     }
 
-    @Override
-    public StoreSize size() {
-        return backend instanceof EtcdStore etcd ? etcd.size() : StoreSize.UNKNOWN;
-    }
-
-    @Override
-    public long refusedMembers() {
-        return backend instanceof EtcdStore etcd ? etcd.refusedMembers() : 0;
-    }
-
     private void drain() {
-        int answers = backend.drain(this::answer);
+        int answers = store.drain(this::answer);
         if (announceNewStore() || answers > 0) {
             serve.run();
         }
@@ -119,7 +75,7 @@ public final class StoreLink implements StoreState {
 
     /** Tells the flusher if the store has changed, and returns whether it has. */
     private boolean announceNewStore() {
-        StoreName next = backend instanceof EtcdStore etcd ? etcd.name() : StoreName.UNKNOWN;
+        StoreName next = store.name();
         if (next.equals(announced)) {
             return false;
         }
@@ -144,6 +100,6 @@ public final class StoreLink implements StoreState {
     }
 
     public void close() {
-        loop.execute(backend::close);
+        loop.execute(store::close);
     }
 }

@@ -1,5 +1,6 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.store.Store;
 import gcounter.node.store.SeqKv;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -28,11 +29,11 @@ public final class StoreWatch implements Runnable {
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(2);
 
     private final SeqKv store;
-    private final StoreState state;
+    private final Store state;
     private final RecentAdds recentAdds;
     private final Log log;
 
-    public StoreWatch(SeqKv store, StoreState state, RecentAdds recentAdds, Log log) {
+    public StoreWatch(SeqKv store, Store state, RecentAdds recentAdds, Log log) {
         this.store = store;
         this.state = state;
         this.recentAdds = recentAdds;

@@ -5,18 +5,16 @@ import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.etcd.EtcdService;
 import gcounter.services.etcd.SizeWatch;
 import gcounter.services.etcd.StoreSize;
-import gcounter.services.kv.Backend;
 import gcounter.services.kv.ReplyQueue;
 import gcounter.services.message.Message;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The store on etcd: the plain client with a {@link StoreChoice}, and the plain service with a {@link KeyGate}. */
-public final class EtcdStore implements Backend {
+public final class EtcdStore implements Store {
     private final ReplyQueue replies = new ReplyQueue();
     private final StoreChoice choice;
     private final EtcdClient client;
@@ -41,52 +39,47 @@ public final class EtcdStore implements Backend {
     }
 
     @Override
-    public Set<String> names() {
-        return Set.of("seq-kv", "lin-kv");
-    }
-
-    /** Keeps the {@link Term} alive, and follows a {@link Recovery}. A daemon calls it once a second. */
     public void tick() {
         term.tick();
         recovery.pollIfDue();
     }
 
-    /** See {@link Recovery#closedSeconds}. Any thread. */
+    @Override
     public long closedSeconds() {
         return recovery.closedSeconds();
     }
 
-    /** See {@link Recovery#awaitsOtherNodes}. Any thread. */
+    @Override
     public boolean awaitsOtherNodes() {
         return recovery.awaitsOtherNodes();
     }
 
-    /** See {@link StoreChoice#lacksCounter}. Any thread. */
+    @Override
     public boolean lacksCounter() {
         return choice.lacksCounter();
     }
 
-    /** See {@link Recovery#lacksGeneration}. Any thread. */
+    @Override
     public boolean lacksGeneration() {
         return recovery.lacksGeneration();
     }
 
-    /** Returns the number of the {@link Term}, from 1 on, or {@link Term#LAPSED}. Any thread. */
+    @Override
     public int term() {
         return term.number();
     }
 
-    /** How full etcd is, as it said within the last minute or so. Any thread. */
+    @Override
     public StoreSize size() {
         return size.latest();
     }
 
-    /** How many members answer, but are refused because they hold a second copy or another store. Any thread. */
+    @Override
     public long refusedMembers() {
         return choice.refusedMembers();
     }
 
-    /** Returns {@link StoreName#UNKNOWN} until it has found a store id. Any thread. */
+    @Override
     public StoreName name() {
         return StoreName.of(client.store());
     }

@@ -36,7 +36,7 @@ class CounterdTest {
     @ValueSource(strings = {"127.0.0.1:2379", "localhost:2379,[::1]:2379", "http://10.0.0.1:2379"})
     void takesPlainTextOnLoopbackOrByChoice(String members) {
         StoreFlags flags = CommandLine.populateCommand(new StoreFlags(), "--store=etcd=" + members);
-        assertThatCode(() -> flags.backend((kind, sentence) -> { })).doesNotThrowAnyException();
+        assertThatCode(() -> flags.factory((kind, sentence) -> { })).doesNotThrowAnyException();
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import com.google.common.net.HostAndPort;
 import gcounter.daemon.DaemonProcess;
-import gcounter.daemon.server.StoreState;
+import gcounter.daemon.store.Store;
 import gcounter.services.Fixtures;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.testkit.Await;
@@ -103,7 +103,7 @@ class StoredKeysIT {
 
     private static void assertRefused(HttpResponse<String> response) {
         assertThat(response.statusCode()).isEqualTo(503);
-        assertThat(response.body()).contains(StoreState.NO_COUNTER);
+        assertThat(response.body()).contains(Store.NO_COUNTER);
     }
 
     /** The second run has another id, and must change nothing. */

@@ -14,7 +14,7 @@ class MemoryStoreTest {
 
     private String ask(String body) {
         List<String> answers = new ArrayList<>();
-        store.submit(new Message("n0", MemoryStore.SERVICE, "", body.getBytes(StandardCharsets.UTF_8)));
+        store.submit(new Message("n0", "seq-kv", "", body.getBytes(StandardCharsets.UTF_8)));
         store.drain(message -> answers.add(message.text()));
         assertThat(answers).hasSize(1);
         return answers.get(0);

@@ -1,5 +1,6 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.store.Store;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Event;
@@ -7,13 +8,10 @@ import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
 import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.wire.Client;
-import gcounter.services.etcd.StoreSize;
-import gcounter.services.kv.Backend;
 import gcounter.services.message.Message;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -35,15 +34,14 @@ public final class StillDaemon {
     private final Flusher flusher;
     private final LoopHandler handler;
     private final DaemonOptions options;
-    private final StoreLink store;
-    private final StoreState state = new State();
+    private final Store store = new FaultyStore();
     private final NetworkOutbox outbox;
     private final ClientLimits limits;
     private final Watchdog watchdog;
     private final List<String> failures = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
     private final StoreWatch storeWatch;
-    private Backend memory = new MemoryStore(Duration.ofMinutes(10));
+    private MemoryStore memory = new MemoryStore(Duration.ofMinutes(10));
     private int term = 1;
     private long closedSeconds;
     private boolean lacksGeneration;
@@ -55,18 +53,18 @@ public final class StillDaemon {
     public StillDaemon(EventLoop loop, int most, HttpRules rules) {
         options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, rules, null, null, "memory", most, 256,
                 IDLE_SECONDS, 0, 8);
-        store = new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", waker -> store(), "lin-kv", intake::offer,
-                () -> { }, id -> { });
-        outbox = new NetworkOutbox(store, Map.of());
+        StoreLink link =
+                new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", _ -> store, intake::offer, () -> { }, id -> { });
+        outbox = new NetworkOutbox(link, Map.of());
         FlusherSettings settings = FlusherSettings.DEFAULTS.withLimits(MOST_WAITING, MOST_WAITING)
                 .withSpreadingNanos(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)).listingSlots();
         flusher = new Flusher(intake, outbox, () -> now, new Random(1), settings, keyedAdds);
         Submitter submitter = new Submitter(intake, intake.lane(0), () -> now, MOST_WAITING);
         submitter.identify("n0");
         limits = new ClientLimits(options, 512 << 20, 1);
-        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, state);
+        handler = new LoopHandler(loop, submitter, () -> { }, options, limits, store);
         watchdog = new Watchdog(List.of(handler), failures::add);
-        storeWatch = new StoreWatch(flusher.store(), state, outbox.recentAdds(), new Log(logged::add, "n0"));
+        storeWatch = new StoreWatch(flusher.store(), store, outbox.recentAdds(), new Log(logged::add, "n0"));
     }
 
     /** Lets the watchdog probe, and wait for so many seconds, in which the flusher takes no turn. */
@@ -90,7 +88,7 @@ public final class StillDaemon {
     }
 
     public Figures figures() {
-        return Figures.of(options, flusher, keyedAdds, outbox, state, handler.isDraining(), limits, Map.of());
+        return Figures.of(options, flusher, keyedAdds, outbox, store, handler.isDraining(), limits, Map.of());
     }
 
     /** Others take all the places that there are for clients. */
@@ -133,7 +131,7 @@ public final class StillDaemon {
     public String slots() {
         byte[] listing = "{\"type\":\"read_all\",\"msg_id\":0}".getBytes(StandardCharsets.UTF_8);
         StringBuilder answer = new StringBuilder();
-        memory.submit(new Message("test", MemoryStore.SERVICE, "", listing));
+        memory.submit(new Message("test", "seq-kv", "", listing));
         memory.drain(reply -> answer.append(reply.text()));
         return answer.toString();
     }
@@ -175,12 +173,8 @@ public final class StillDaemon {
         flusher.abandon("it has come to an end");
     }
 
-    private final class State implements StoreState {
-        @Override
-        public boolean hasRoomForKeys() {
-            return store.hasRoomForKeys();
-        }
-
+    /** A store in memory, with the faults and the state that the test sets. */
+    private final class FaultyStore implements Store {
         @Override
         public int term() {
             return term;
@@ -192,46 +186,34 @@ public final class StillDaemon {
         }
 
         @Override
-        public boolean lacksCounter() {
-            return false;
-        }
-
-        @Override
         public boolean lacksGeneration() {
             return lacksGeneration;
         }
 
         @Override
-        public boolean awaitsOtherNodes() {
-            return false;
+        public boolean hasRoomForKeys() {
+            return memory.hasRoomForKeys();
         }
 
         @Override
-        public StoreSize size() {
-            return store.size();
+        public void submit(Message request) {
+            String body = new String(request.body(), StandardCharsets.UTF_8);
+            if (rejectsWrites) {
+                body = body.replace("\"from\":{", "\"from\":{\"differs\":true,");
+            }
+            if (!silent) {
+                memory.submit(new Message(request.src(), request.dest(), "", body.getBytes(StandardCharsets.UTF_8)));
+            }
         }
 
         @Override
-        public long refusedMembers() {
-            return store.refusedMembers();
+        public int drain(Consumer<Message> to) {
+            return memory.drain(to);
         }
-    }
 
-    /** A store in memory that drops requests while it is silent. */
-    private Backend store() {
-        return (Backend) Proxy.newProxyInstance(Backend.class.getClassLoader(), new Class<?>[] {Backend.class},
-                (proxy, method, arguments) -> method.getName().equals("submit") ? submit((Message) arguments[0])
-                        : method.invoke(memory, arguments));
-    }
-
-    private Void submit(Message request) {
-        String body = new String(request.body(), StandardCharsets.UTF_8);
-        if (rejectsWrites) {
-            body = body.replace("\"from\":{", "\"from\":{\"differs\":true,");
+        @Override
+        public void close() {
+            memory.close();
         }
-        if (!silent) {
-            memory.submit(new Message(request.src(), request.dest(), "", body.getBytes(StandardCharsets.UTF_8)));
-        }
-        return null;
     }
 }
