@@ -4,7 +4,7 @@ import com.google.common.net.HostAndPort;
 import gcounter.daemon.server.DaemonOptions;
 import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
-import gcounter.daemon.server.MemoryStore;
+import gcounter.daemon.store.MemoryStore;
 import gcounter.daemon.store.Store;
 import gcounter.services.Fixtures;
 import gcounter.services.tls.Credentials;

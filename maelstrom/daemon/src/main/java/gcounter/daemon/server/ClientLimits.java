@@ -1,6 +1,7 @@
 package gcounter.daemon.server;
 
 import com.google.common.util.concurrent.RateLimiter;
+import gcounter.daemon.store.MemoryStore;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.Outbox;

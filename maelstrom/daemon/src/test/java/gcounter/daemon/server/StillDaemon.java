@@ -1,5 +1,6 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.store.MemoryStore;
 import gcounter.daemon.store.Store;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;

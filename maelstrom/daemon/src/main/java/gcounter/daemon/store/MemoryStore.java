@@ -1,6 +1,5 @@
-package gcounter.daemon.server;
+package gcounter.daemon.store;
 
-import gcounter.daemon.store.Store;
 import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
 import gcounter.services.kv.ImmediateBackend;

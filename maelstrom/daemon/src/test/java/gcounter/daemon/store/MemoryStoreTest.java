@@ -1,4 +1,4 @@
-package gcounter.daemon.server;
+package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
