@@ -149,10 +149,6 @@
                 </goals>
                 <configuration>
                   <skip>false</skip>
-                  <includes>
-                    <include>gcounter/testkit/**</include>
-                    <include>junit-platform.properties</include>
-                  </includes>
                 </configuration>
               </execution>
             </executions>

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.wire.Client;
+import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** A node n0 with one peer, n1. The test plays its client c1 and seq-kv. */
 public abstract class ProtocolTest {
+    private static final int RETRY_MILLIS = 600;
+
     protected final FakeClock clock = new FakeClock();
     protected NodeRig node = new NodeRig(clock, 1, NodeRig.DURABLE);
 
@@ -65,6 +68,29 @@ public abstract class ProtocolTest {
     /** Fails a claim's CAS, gives the read that follows this answer, and returns the next call. */
     protected JsonNode takeOver(JsonNode cas, String found) {
         return call(reply(call(reply(cas, error(22))), found));
+    }
+
+    /** Returns the call that follows an error, at once or after its timeout. No client gets a reply meanwhile. */
+    protected JsonNode retry(List<JsonNode> afterError) {
+        List<JsonNode> output = new ArrayList<>(afterError);
+        if (output.isEmpty()) {
+            clock.advanceMillis(RETRY_MILLIS);
+            output.addAll(node.turn());
+        }
+        assertThat(allTo("c1", output)).isEmpty();
+        return call(output);
+    }
+
+    /** Lets this call and all further ones fail for 0.9 s. */
+    protected void assertSlowsDown(JsonNode firstCall) {
+        List<JsonNode> calls = new ArrayList<>(List.of(firstCall));
+        int answered = 0;
+        for (int millis = 0; millis < 900; millis++) {
+            clock.advanceMillis(1);
+            boolean hasCall = answered < calls.size();
+            calls.addAll(allTo("seq-kv", hasCall ? reply(calls.get(answered++), error(22)) : node.turn()));
+        }
+        assertThat(calls).hasSizeBetween(5, 20);
     }
 
     protected static String ok() {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -19,6 +22,8 @@ import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Changes the source of the node, the services or this module, and loads it with the tests beside the original. */
 public final class Mutant {
@@ -80,6 +85,53 @@ public final class Mutant {
             path.add(Path.of(entry).toUri().toURL());
         }
         return new OwnClassesFirst(path.toArray(URL[]::new));
+    }
+
+    /** Calls a static method, which takes one text, with the changed classes. */
+    public Object call(Class<?> type, String name, String argument) throws IOException, ReflectiveOperationException {
+        try (URLClassLoader changed = load()) {
+            Method method = changed.loadClass(type.getName()).getDeclaredMethod(name, String.class);
+            method.setAccessible(true);
+            return method.invoke(null, argument);
+        }
+    }
+
+    /**
+     * Checks that a test passes with the original classes, and fails with the changed ones.
+     *
+     * @param test {@code Class#method}, without parameters. The {@code BeforeEach} methods of that class set it up
+     */
+    public void assertFails(String test) throws IOException, ReflectiveOperationException {
+        assertThat(failure(test, Mutant.class.getClassLoader())).as("%s on the real node", test).isNull();
+        try (URLClassLoader changed = load()) {
+            assertThat(failure(test, changed)).as("the failure of %s without the safeguard", test)
+                    .isInstanceOfAny(AssertionError.class, RuntimeException.class);
+        }
+    }
+
+    /** Runs a test with the classes of this loader, and returns what it throws; null if it passes. */
+    private static Throwable failure(String test, ClassLoader loader) throws ReflectiveOperationException {
+        String[] names = test.split("#");
+        Class<?> type = loader.loadClass(names[0]);
+        Constructor<?> constructor = type.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        Object instance = constructor.newInstance();
+        for (Method method : type.getDeclaredMethods()) {
+            if (method.isAnnotationPresent(BeforeEach.class)) {
+                invoke(method, instance);
+            }
+        }
+        try {
+            invoke(ReflectionSupport.findMethod(type, names[1]).orElseThrow(), instance);
+            return null;
+        } catch (InvocationTargetException e) {
+            return e.getCause();
+        }
+    }
+
+    private static void invoke(Method method, Object instance) throws ReflectiveOperationException {
+        method.setAccessible(true);
+        method.invoke(instance);
     }
 
     /** Loads the product and its tests again, changed classes first, and shares the libraries. */

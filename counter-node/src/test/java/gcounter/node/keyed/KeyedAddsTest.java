@@ -444,4 +444,24 @@ class KeyedAddsTest extends ProtocolTest {
         assertThat(freshRead(2)).isEmpty();
         assertThat(call(claimed(claim)).get("key").stringValue()).isEqualTo("g-counter/n0/barrier");
     }
+
+    @Test
+    void repeatsTheLookUpOfAKey() {
+        JsonNode again = retry(reply(lookUpAKey(), error(22)));
+
+        assertThat(type(again)).isEqualTo("read");
+        assertThat(again.get("keys").has("a")).isTrue();
+    }
+
+    @Test
+    void slowsDownWhileEveryLookUpFails() {
+        assertSlowsDown(lookUpAKey());
+    }
+
+    /** The counter has no room for the second add, so the node asks whether it is a repeat. */
+    private JsonNode lookUpAKey() {
+        claim();
+        reply(call(addOnce(1, Long.MAX_VALUE, "a")), ok());
+        return call(addOnce(2, Long.MAX_VALUE, "a"));
+    }
 }

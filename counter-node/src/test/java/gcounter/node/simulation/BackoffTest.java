@@ -3,20 +3,19 @@ package gcounter.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.NodeRig;
-import gcounter.node.keyed.KeyedAdds;
+import gcounter.node.flusher.Extension;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A node that gets its turns only when it asks for them, and a store that loses nothing but fails every CAS. */
-class BackoffTest {
+public class BackoffTest {
     /**
      * The pauses of {@code Backoff}, in milliseconds. The first eight failures cause none. The ninth causes 8 ms, and
      * each further one doubles the pause, up to 512 ms.
@@ -28,15 +27,20 @@ class BackoffTest {
      */
     private static final Long[] PAIRED_PAUSES = {8L + 16L, 32L + 64L, 128L + 256L, 512L + 512L};
 
-    private final LoneNode lone =
-            new LoneNode(1, clock -> new NodeRig(clock, clock, 1, NodeRig.DURABLE, new KeyedAdds()));
     /** The milliseconds from one failed CAS to the next, unless that followed at once. */
     private final List<Long> pauses = new ArrayList<>();
+    private LoneNode lone;
     private long failedAt;
     private int errorWithKeys = ErrorCode.PRECONDITION_FAILED;
 
-    BackoffTest() {
+    @BeforeEach
+    protected void createNode() {
+        lone = new LoneNode(1, clock -> new NodeRig(clock, clock, 1, NodeRig.DURABLE, extension()));
         lone.latency = random -> 10_000; // long enough that a loop without pauses ends the test soon
+    }
+
+    protected Extension extension() {
+        return Extension.NONE;
     }
 
     private ObjectNode failEachCas(StaleStore store, JsonNode call) {
@@ -67,8 +71,7 @@ class BackoffTest {
         assertThat(pauses).as("the read between them fails too").startsWith(PAIRED_PAUSES);
     }
 
-    @Test
-    void aFenceSlowsDown() {
+    protected void assertThatAFenceSlowsDown() {
         lone.start();
         errorWithKeys = ErrorCode.KEYS_KNOWN;
         lone.service = this::failEachCas;
@@ -87,9 +90,12 @@ class BackoffTest {
         assertThat(pauses).as("the read between them fails too").startsWith(PAIRED_PAUSES);
     }
 
-    @ParameterizedTest(name = "with a key: {0}")
-    @ValueSource(booleans = {false, true})
-    void eachCommitThatFailsSlowsDownFromTheStart(boolean hasKey) {
+    @Test
+    void eachCommitThatFailsSlowsDownFromTheStart() {
+        assertThatEachCommitSlowsDown(false);
+    }
+
+    protected void assertThatEachCommitSlowsDown(boolean hasKey) {
         lone.start();
         for (int messageId = 2; messageId <= 3; messageId++) {
             pauses.clear();

@@ -1,6 +1,7 @@
 package gcounter.node.simulation;
 
 import gcounter.node.NodeRig;
+import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.simulation.SimulatedCluster.Violation;
 import gcounter.node.wire.Client;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -46,6 +48,7 @@ final class OverlappingProcesses {
     private final long seed;
     private final Random random;
     private final FlusherSettings settings;
+    private final Supplier<Extension> extension;
     private final boolean takesKeys;
     private final boolean readsGoBack;
     private final StaleStore store;
@@ -66,19 +69,20 @@ final class OverlappingProcesses {
 
     private record Held(String slot, JsonNode value) {}
 
-    private OverlappingProcesses(long seed) {
+    private OverlappingProcesses(long seed, Supplier<Extension> extension) {
+        this.extension = extension;
         this.seed = seed;
         this.random = new Random(new SplittableRandom(seed).nextLong()); // neighbouring seeds begin with similar draws
         this.settings = random.nextInt(3) == 0 ? NodeRig.LISTING : NodeRig.DURABLE;
-        this.takesKeys = random.nextBoolean();
+        this.takesKeys = random.nextBoolean() && Simulations.takesKeys(extension);
         this.readsGoBack = random.nextBoolean();
         this.store = new StaleStore(settings.listsSlots(), random, () -> 0, Keys.FOR_LONG, (client, key, delta) -> { });
         this.peer = newProcess("the peer", "n1");
     }
 
     /** The first violation with one of these seeds, or null. */
-    static Violation firstViolation(long firstSeed, int count) {
-        return Violation.first(firstSeed, count, seed -> new OverlappingProcesses(seed).run());
+    static Violation firstViolation(long firstSeed, int count, Supplier<Extension> extension) {
+        return Violation.first(firstSeed, count, seed -> new OverlappingProcesses(seed, extension).run());
     }
 
     private void run() {
@@ -218,7 +222,8 @@ final class OverlappingProcesses {
 
     private PausableProcess newProcess(String name, String node) {
         FlusherSettings own = settings.withSlots(random.nextInt(1, 5));
-        return new PausableProcess(name, node, random.nextLong(), own, takesKeys, this::onMessage);
+        Extension keys = takesKeys ? extension.get() : Extension.NONE;
+        return new PausableProcess(name, node, random.nextLong(), own, keys, this::onMessage);
     }
 
     private void add(PausableProcess process) {

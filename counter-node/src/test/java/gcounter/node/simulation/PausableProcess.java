@@ -5,7 +5,6 @@ import gcounter.node.NodeRig;
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Submitter;
-import gcounter.node.keyed.KeyedAdds;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BiConsumer;
@@ -26,12 +25,12 @@ final class PausableProcess {
     private final BiConsumer<PausableProcess, JsonNode> onMessage;
 
     /** @param onMessage gets each message that the process sends */
-    PausableProcess(String name, String node, long seed, FlusherSettings settings, boolean takesKeys,
+    PausableProcess(String name, String node, long seed, FlusherSettings settings, Extension extension,
             BiConsumer<PausableProcess, JsonNode> onMessage) {
         this.name = name;
         this.node = node;
         this.onMessage = onMessage;
-        this.rig = new NodeRig(clock, clock, seed, settings, takesKeys ? new KeyedAdds() : Extension.NONE);
+        this.rig = new NodeRig(clock, clock, seed, settings, extension);
     }
 
     void init() {

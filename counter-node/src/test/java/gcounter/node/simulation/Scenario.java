@@ -6,7 +6,7 @@ import java.util.Random;
 
 /** A family of random schedules: the nodes' settings, and what the clients and the network concentrate on. */
 @SuppressWarnings("ImmutableEnumChecker") // the settings are a record of primitives
-enum Scenario {
+public enum Scenario {
     VIEW(NodeRig.DURABLE, 1),
     FRESH(NodeRig.FRESH, 1),
     /** The store lists its keys, and nodes are renamed or have departed. */

@@ -236,7 +236,7 @@ class WorstMomentTest {
     /** Runs a trial at a random node for each seed, and returns their times, the worst last. */
     private List<Trial> search(FlusherSettings settings, IntToLongFunction trial) {
         List<Trial> trials = new ArrayList<>();
-        for (long seed = SimulationTest.FIRST_SEED; seed < SimulationTest.FIRST_SEED + SEEDS; seed++) {
+        for (long seed = Simulations.FIRST_SEED; seed < Simulations.FIRST_SEED + SEEDS; seed++) {
             random = new Random(new SplittableRandom(seed).nextLong()); // Random starts alike for close seeds
             startClusterWithAPast(settings);
             trials.add(new Trial(seed, trial.applyAsLong(random.nextInt(cluster.size()))));
