@@ -60,7 +60,6 @@
               <param>gcounter.node.store.*</param>
               <param>gcounter.node.reply.*</param>
               <param>gcounter.node.flusher.*</param>
-              <param>gcounter.node.keyed.*</param>
             </targetClasses>
             <!-- Leaves out the slow tests, because each mutant runs every test that covers it. -->
             <targetTests>

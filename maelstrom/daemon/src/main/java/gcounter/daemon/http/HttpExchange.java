@@ -1,7 +1,7 @@
 package gcounter.daemon.http;
 
+import gcounter.daemon.keyed.KeyedAdds;
 import gcounter.daemon.server.Exchange;
-import gcounter.node.keyed.KeyedAdds;
 import java.util.function.Function;
 
 /**

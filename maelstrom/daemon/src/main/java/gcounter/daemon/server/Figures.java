@@ -1,11 +1,11 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.keyed.KeyedAdds;
 import gcounter.daemon.store.Store;
 import gcounter.daemon.store.Term;
 import gcounter.node.crdt.GCounter;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherStats;
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.store.SeqKv;
 import gcounter.services.etcd.StoreSize;
 import java.util.Map;

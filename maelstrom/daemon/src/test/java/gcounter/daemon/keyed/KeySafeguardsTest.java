@@ -2,7 +2,6 @@ package gcounter.daemon.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.simulation.Scenario;
 import gcounter.node.simulation.Simulations;
 import gcounter.testkit.TestSize;
@@ -27,7 +26,7 @@ class KeySafeguardsTest {
     }
 
     private static String directTest(KeyMutation safeguard) {
-        String keyed = "gcounter.node.keyed.KeyedAddsTest#";
+        String keyed = "gcounter.daemon.keyed.KeyedAddsTest#";
         return switch (safeguard) {
             case SURVEY_SKIPS_ITS_KEYED_SLOT -> keyed + "includesItsOwnSlotInAFreshRead";
             case KEYS_ARE_NOT_COMPARED -> "gcounter.node.simulation.StaleStoreTest#countsAKeyOnceThatTwoNodesCommit";

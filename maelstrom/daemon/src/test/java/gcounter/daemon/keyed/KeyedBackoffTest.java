@@ -1,7 +1,6 @@
 package gcounter.daemon.keyed;
 
 import gcounter.node.flusher.Extension;
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.simulation.BackoffTest;
 import org.junit.jupiter.api.Test;
 

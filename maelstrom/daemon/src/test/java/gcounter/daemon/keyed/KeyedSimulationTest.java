@@ -1,6 +1,5 @@
 package gcounter.daemon.keyed;
 
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.simulation.Scenario;
 import gcounter.node.simulation.Simulations;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package gcounter.daemon.server;
 
+import gcounter.daemon.keyed.KeyedAdds;
 import gcounter.daemon.store.MemoryStore;
 import gcounter.daemon.store.Store;
 import gcounter.node.flusher.Flusher;
@@ -7,7 +8,6 @@ import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.wire.Client;
 import gcounter.services.message.Message;
 import io.netty.channel.EventLoop;

@@ -3,7 +3,7 @@ package gcounter.daemon.store;
 import static gcounter.daemon.store.SimulatedDaemon.Caller.onSuccess;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.node.keyed.KeyedAdds;
+import gcounter.daemon.keyed.KeyedAdds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package gcounter.daemon.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.daemon.keyed.KeyedAdds;
 import gcounter.daemon.store.FaultyEtcd.Fault;
-import gcounter.node.keyed.KeyedAdds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -4,10 +4,10 @@ import static gcounter.daemon.store.SimulatedDaemon.Caller.onSuccess;
 import static gcounter.daemon.store.SimulatedDaemon.PREFIX;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gcounter.daemon.keyed.KeyedAdds;
 import gcounter.daemon.store.SimulatedMembers.Cluster;
 import gcounter.daemon.store.SimulatedMembers.Server;
 import gcounter.node.intake.Event;
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.services.etcd.EtcdClient;
 import gcounter.services.etcd.EtcdOptions;
 import java.io.IOException;

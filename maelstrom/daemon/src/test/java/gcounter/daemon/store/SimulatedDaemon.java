@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
+import gcounter.daemon.keyed.KeyedAdds;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.Event;
 import gcounter.node.intake.Intake;
 import gcounter.node.intake.Submitter;
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.store.SeqKv;
 import gcounter.node.wire.ByteBuilder;
 import gcounter.node.wire.Client;

@@ -1,11 +1,10 @@
-package gcounter.node.flusher;
+package gcounter.daemon.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.NodeRig;
 import gcounter.node.ProtocolTest;
 import gcounter.node.intake.Event;
-import gcounter.node.keyed.KeyedAdds;
 import gcounter.node.store.Claimed;
 import gcounter.node.wire.Client;
 import gcounter.node.wire.ErrorCode;

@@ -1,4 +1,4 @@
-package gcounter.node.keyed;
+package gcounter.daemon.keyed;
 
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Replica;

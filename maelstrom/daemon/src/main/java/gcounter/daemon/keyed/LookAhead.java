@@ -1,4 +1,4 @@
-package gcounter.node.keyed;
+package gcounter.daemon.keyed;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package gcounter.node.keyed;
+package gcounter.daemon.keyed;
 
 import gcounter.node.flusher.Replica;
 import gcounter.node.intake.Event;

@@ -1,4 +1,4 @@
-package gcounter.node.keyed;
+package gcounter.daemon.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -9,4 +9,4 @@
  * <p>The node repeats a commit only while its adds wait. Then it cancels the commit by raising the fence. The node
  * acknowledges a repeated add only after it has read the slot that holds the first one, so that its reads include it.
  */
-package gcounter.node.keyed;
+package gcounter.daemon.keyed;
