@@ -78,7 +78,6 @@ final class SweepCommand implements Callable<Integer> {
     private static final double MOST = 1000;
     private static final int FEWEST_AT_KNEE = 3;
     private static final int WARM_UP = 4;
-    private static final String FULL_WARM_UP = Integer.toString(WARM_UP);
     private static final double MOST_RATE = 1e9;
 
     @Spec
@@ -166,9 +165,6 @@ final class SweepCommand implements Callable<Integer> {
     private final Path directory;
     private final SweepStore sweeps;
 
-    /** A grid, and the directory that has its finished tests. */
-    record StoredSweep(Grid grid, SweepDirectory store) {}
-
     /** @param directory where the store goes */
     SweepCommand(Path directory) {
         this.directory = directory;
@@ -189,7 +185,7 @@ final class SweepCommand implements Callable<Integer> {
             if (noProfiler.isPresent()) {
                 throw new ExperimentException(noProfiler.get());
             }
-            return resume ? resume(console) : start(grid, console);
+            return resume ? resume(grid, console) : start(grid, console);
         } catch (Revision.BuildException e) {
             console.line(e.getMessage());
             return bisect && e.isBrokenRevision() ? OverallVerdict.UNDECIDED.bisectStatus() : ExitStatus.COULD_NOT_RUN;
@@ -222,45 +218,21 @@ final class SweepCommand implements Callable<Integer> {
         if (named != null && again) {
             named.clear();
         }
-        return run(new StoredSweep(grid, named == null ? sweeps.create() : named), builds, console);
+        return run(grid, named == null ? sweeps.create() : named, builds, console);
     }
 
-    private int resume(Console console) throws IOException, InterruptedException, Revision.BuildException {
-        StoredSweep stored = stored();
-        Builds builds = stored.grid.builds(stored.store.run().commits(), console::line);
-        OptionRules.requireNone(stored.grid.built(builds).refusal());
-        return run(stored, builds, console);
-    }
-
-    /** Finds the sweep to resume. */
-    StoredSweep stored() throws IOException {
-        for (Grid grid : storedForms()) {
-            Optional<SweepDirectory> found = sweeps.find(name, grid);
-            if (found.isPresent()) {
-                return new StoredSweep(grid, found.get());
-            }
-        }
+    private int resume(Grid grid, Console console) throws IOException, InterruptedException, Revision.BuildException {
         Path place = name == null ? sweeps.directory() : sweeps.named(name).directory();
-        throw new OptionRules.InvalidOptionException("'" + place + "' holds no sweep with these flags: give those of "
-                + "the sweep that is to go on, or start a new one without --resume");
+        SweepDirectory store = sweeps.find(name, grid).orElseThrow(() -> new OptionRules.InvalidOptionException(
+                "'" + place + "' holds no sweep with these flags: give those of the sweep that is to go on, or start a "
+                + "new one without --resume"));
+        Builds builds = grid.builds(store.run().commits(), console::line);
+        OptionRules.requireNone(grid.built(builds).refusal());
+        return run(grid, store, builds, console);
     }
 
-    /**
-     * Returns the grids that a stored sweep with these flags may have. Early releases profiled compared series in each
-     * test, and those up to 1.4.0 gave tests of 4 s a warm-up of 4 s.
-     */
-    private List<Grid> storedForms() {
-        List<Grid> grids = new ArrayList<>(List.of(newGrid(), grid(true)));
-        if (timeLimit == WARM_UP && warmUp == null) {
-            grids.addAll(List.of(grid(true, FULL_WARM_UP), grid(!grids.getFirst().compares(), FULL_WARM_UP)));
-        }
-        return grids;
-    }
-
-    private int run(StoredSweep stored, Builds builds, Console console)
+    private int run(Grid grid, SweepDirectory store, Builds builds, Console console)
             throws IOException, InterruptedException, Revision.BuildException {
-        Grid grid = stored.grid;
-        SweepDirectory store = stored.store;
         TestProcess workbench = new TestProcess("-D" + TestCommand.IN_A_SWEEP + "=true", Main.class.getName());
         SweepTests tests = new SweepTests(grid.built(builds), store, workbench,
                 test -> Main.testOptions(directory, test));
@@ -329,13 +301,9 @@ final class SweepCommand implements Callable<Integer> {
      * @throws OptionRules.InvalidOptionException if a flag is invalid for any test
      */
     Grid grid(boolean profilesEachTest) {
-        return grid(profilesEachTest, warmUp());
-    }
-
-    private Grid grid(boolean profilesEachTest, String warmUpSeconds) {
         Grid grid = new Grid(clusters.series(arguments), rates.stream().distinct().sorted().toList(),
                 findKnee ? Math.max(FEWEST_AT_KNEE, repetitions) : repetitions, findKnee ? mostP99 : Double.NaN,
-                flags(profilesEachTest, warmUpSeconds), jepsen.launcher());
+                flags(profilesEachTest), jepsen.launcher());
         OptionRules.requireRange("--repeat", repetitions, 1, MOST);
         OptionRules.requireRange("--most-p99", mostP99, 0.001, MOST_RATE);
         OptionRules.require(!findKnee || rates.size() == 1, "--rate has " + rates.size()
@@ -366,10 +334,10 @@ final class SweepCommand implements Callable<Integer> {
         return warmUp != null ? warmUp : OptionRules.plain(timeLimit <= WARM_UP ? timeLimit / 2.0 : WARM_UP);
     }
 
-    private List<String> flags(boolean profilesEachTest, String warmUpSeconds) {
+    private List<String> flags(boolean profilesEachTest) {
         String recovery = jepsen.isGiven() ? JepsenFlags.RECOVERY_TIME : recoveryTime;
         List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit),
-                "--warm-up", warmUpSeconds, "--recovery-time", recovery, "--no-report"));
+                "--warm-up", warmUp(), "--recovery-time", recovery, "--no-report"));
         if (jepsen.isGiven()) {
             flags.addAll(List.of("--checks", "maelstrom"));
         }

@@ -3,16 +3,12 @@ package gcounter.maelstrom.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gcounter.maelstrom.sweep.Grid;
 import gcounter.maelstrom.sweep.Point;
-import gcounter.maelstrom.sweep.SweepDirectory;
 import gcounter.services.flags.OptionRules;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -73,15 +69,5 @@ class SweepCommandTest {
     void theDefaultWarmUpLeavesTimeForLatencies(String timeLimit, String warmUp) {
         assertThat(command(Path.of(""), "--time-limit", timeLimit).grid(true).flags())
                 .containsSequence("--warm-up", warmUp);
-    }
-
-    /** Early releases stored sweeps with these flags for the same command. */
-    @ParameterizedTest
-    @CsvSource({"--time-limit=4, --warm-up=4", "--profile=cpu --rev=HEAD, --warm-up=4"})
-    void resumesAnOlderFormOfItsGrid(String flags, String stored, @TempDir Path directory) throws IOException {
-        Grid older = command(directory, (flags + " " + stored).split(" ")).grid(true);
-        new SweepDirectory(directory.resolve("store/sweep/1a2b3c4d")).store(older, null);
-
-        assertThat(command(directory, flags.split(" ")).stored().grid()).isEqualTo(older);
     }
 }
