@@ -1,5 +1,6 @@
 package gcounter.bench.tool.report;
 
+import gcounter.lab.run.AtomicFile;
 import gcounter.lab.run.ReportLedger;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +22,13 @@ public record OwnFiles(Path directory) {
         ledger.requireReplaceable(texts.keySet(), OTHER_DIRECTORY);
         ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
-            Files.createDirectories(text.getKey().toAbsolutePath().getParent());
-            Files.writeString(text.getKey(), text.getValue());
+            Path file = text.getKey();
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            if (Files.isSymbolicLink(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
+                Files.writeString(file, text.getValue()); // a link, a pipe or a device has to stay what it is
+            } else {
+                AtomicFile.write(file, text.getValue());
+            }
         }
     }
 }
