@@ -23,7 +23,7 @@ import java.util.Optional;
  * <li>with {@code --deltas large} for any other wrong read, because small deltas fit many explanations.
  * </ul>
  */
-public record Diagnosis(TestResults results, Trace trace, Symptom symptom, Facts facts, String command) {
+public record Diagnosis(TestResults results, Trace trace, Symptom symptom, Facts facts, List<String> arguments) {
     /** A test that needs more time gets Maelstrom's, or a multiple of its own. */
     private static final long USUAL_RECOVERY_SECONDS = 10;
     private static final int LONGER = 3;
@@ -31,13 +31,13 @@ public record Diagnosis(TestResults results, Trace trace, Symptom symptom, Facts
     /**
      * Collects the facts. Empty if no node and no operation went wrong, as in a test without adds.
      *
-     * @param stderr  the log of each node
-     * @param command the command line of the test
+     * @param stderr    the log of each node
+     * @param arguments those of the test's command line
      */
     public static Optional<Diagnosis> of(TestResults results, Trace trace, Map<String, ByteSource> stderr,
-                                         String command) {
+                                         List<String> arguments) {
         return Symptom.of(results, trace)
-                .map(symptom -> new Diagnosis(results, trace, symptom, new Facts(trace, symptom, stderr), command));
+                .map(symptom -> new Diagnosis(results, trace, symptom, new Facts(trace, symptom, stderr), arguments));
     }
 
     public CauseResult factsAlone() {
@@ -89,20 +89,20 @@ public record Diagnosis(TestResults results, Trace trace, Symptom symptom, Facts
 
     private NextTest largeDeltas() {
         return new NextTest("Deltas of 0 to 4 are ambiguous. If the node counts in 64 bits, try large ones:",
-                new Rerun(command, results).set("--deltas", "large").command());
+                new Rerun(arguments, results).set("--deltas", "large").command());
     }
 
     private NextTest longerRecovery() {
         long seconds = Math.max(USUAL_RECOVERY_SECONDS, (long) Math.ceil(LONGER * results.test().recoveryTime()));
         return new NextTest("The nodes may only need more time to agree:",
-                new Rerun(command, results).set("--recovery-time", Long.toString(seconds)).command());
+                new Rerun(arguments, results).set("--recovery-time", Long.toString(seconds)).command());
     }
 
     private NextTest longerJournal() {
         int kept = trace.packets().size();
         String extent = kept == 0 ? "no messages" : "only its first " + Text.count(kept, "message");
         return new NextTest("This test kept " + extent + ". To look for the cause, run:",
-                new Rerun(command, results).withJournal().command());
+                new Rerun(arguments, results).withJournal().command());
     }
 
     private CauseResult withCause(Cause cause, NextTest next) {

@@ -1,18 +1,15 @@
 package gcounter.maelstrom.cause;
 
-import com.google.common.collect.Iterables;
 import gcounter.maelstrom.cluster.net.MessageLog;
 import gcounter.maelstrom.results.TestResults;
+import gcounter.services.shell.Launcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Builds the command that repeats a test with its seed and some other flags. */
 final class Rerun {
-    /** A word of a command line with a shell's single quotes. */
-    private static final Pattern WORD = Pattern.compile("(?:[^ '\\\\]++|'[^']*+'|\\\\.)++");
     /** The number of messages differs from run to run. */
     private static final double MARGIN = 1.5;
     private static final long SHORTEST_SECONDS = 5;
@@ -21,12 +18,11 @@ final class Rerun {
     private final List<String> flags;
     private final List<String> nodeArguments;
 
-    /** @param command the command line of the test, quoted for a shell */
-    Rerun(String command, TestResults results) {
+    /** @param arguments those of the test's command line */
+    Rerun(List<String> arguments, TestResults results) {
         this.results = results;
-        List<String> words = WORD.matcher(command).results().map(MatchResult::group).toList();
-        flags = new ArrayList<>(words.stream().takeWhile(word -> !word.equals("--")).toList());
-        nodeArguments = words.subList(flags.size(), words.size());
+        flags = new ArrayList<>(arguments.stream().takeWhile(word -> !word.equals("--")).toList());
+        nodeArguments = arguments.subList(flags.size(), arguments.size());
         remove("--test-count");
         set("--seed", Long.toString(results.test().seed()));
     }
@@ -63,6 +59,6 @@ final class Rerun {
     }
 
     String command() {
-        return String.join(" ", Iterables.concat(flags, nodeArguments));
+        return Launcher.WORKBENCH.command(Stream.concat(flags.stream(), nodeArguments.stream()).toList());
     }
 }

@@ -8,7 +8,6 @@ import gcounter.maelstrom.run.TestOptions;
 import gcounter.maelstrom.run.TestRun;
 import gcounter.services.flags.ExitStatus;
 import gcounter.services.flags.OptionRules;
-import gcounter.services.shell.Launcher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -126,6 +125,6 @@ final class TestCommand implements Callable<Integer> {
     TestOptions options() {
         OptionRules.requireRange("--test-count", testCount, 1, MOST_TESTS);
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
-        return flags.options(Launcher.WORKBENCH.command(Secrets.maskPassword(typed)));
+        return flags.options(Secrets.maskPassword(typed));
     }
 }

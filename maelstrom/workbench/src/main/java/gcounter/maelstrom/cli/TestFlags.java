@@ -218,10 +218,10 @@ final class TestFlags {
     /**
      * Validates the flags, and returns them as options.
      *
-     * @param command the command line as typed
+     * @param typed the arguments of the command line
      * @throws OptionRules.InvalidOptionException if a flag is invalid
      */
-    TestOptions options(String command) {
+    TestOptions options(List<String> typed) {
         List<String> names = nodeNames();
         OptionRules.require(workload.equals(TestOptions.WORKLOAD), "--workload is '" + workload + "', but "
                 + TestOptions.WORKLOAD + " is the only one that this workbench knows");
@@ -248,7 +248,7 @@ final class TestFlags {
                         NetworkFlags.kv(kv)),
                 new Demands(checks == Checks.all ? all : RuleSet.MAELSTROM, OptionRules.availability(availability)),
                 new Output(report, printResults, logStderr, logNetSend, logNetRecv, keptMessages()),
-                seed == null ? new SplittableRandom().nextLong() : seed, command);
+                seed == null ? new SplittableRandom().nextLong() : seed, typed);
     }
 
     /** The fraction of messages that a fault affects. Its flag is valid only together with the fault. */

@@ -7,6 +7,7 @@ import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.results.CauseResult;
 import gcounter.maelstrom.results.TestResults;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -29,7 +30,7 @@ final class CauseSearch {
      * @param stderr the log of each node
      */
     static TestResults addCause(TestResults results, TestRecord recorded, Map<String, ByteSource> stderr,
-                                String command, Console console) throws InterruptedException {
+                                List<String> arguments, Console console) throws InterruptedException {
         if (results.valid() == Verdict.VALID || results.valid() == Verdict.UNKNOWN && results.partial()) {
             return results;
         }
@@ -37,7 +38,7 @@ final class CauseSearch {
         FutureTask<Void> search = new FutureTask<>(() -> {
             Trace trace = new Trace(results, recorded.history(), recorded.timedMessages(),
                     recorded.network().messages()::isLost);
-            Diagnosis.of(results, trace, stderr, command).ifPresent(diagnosis -> {
+            Diagnosis.of(results, trace, stderr, arguments).ifPresent(diagnosis -> {
                 known.set(diagnosis.factsAlone());
                 known.set(diagnosis.search());
             });

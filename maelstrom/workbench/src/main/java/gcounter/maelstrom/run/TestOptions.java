@@ -7,6 +7,7 @@ import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.cluster.net.Latency;
 import gcounter.maelstrom.results.TestSettings;
 import gcounter.services.etcd.EtcdOptions;
+import gcounter.services.shell.Launcher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -16,11 +17,15 @@ import java.util.Set;
 /**
  * The validated options of a test. Immutable.
  *
- * @param seed    decides all random choices
- * @param command the command line as typed
+ * @param seed      decides all random choices
+ * @param arguments those of the command line, as typed
  */
 public record TestOptions(Nodes nodes, Load load, Network network, Demands demands, Output output, long seed,
-                          String command) {
+                          List<String> arguments) {
+    public String command() {
+        return Launcher.WORKBENCH.command(arguments);
+    }
+
     /**
      * The cluster.
      *

@@ -49,7 +49,7 @@ final class TestRehearsal extends WorkbenchRehearsal<TestRecord> {
         return new TestOptions(
                 new TestOptions.Nodes(nodes.bin(), List.of(), NODES, nodes.jvm(), null, nodes.initTimeout()),
                 new TestOptions.Load(RATE, CLIENTS, SECONDS, test.load().largeDeltas(), 0, 0),
-                network(), test.demands(), test.output(), test.seed(), test.command());
+                network(), test.demands(), test.output(), test.seed(), test.arguments());
     }
 
     /** The test's network, with the store in memory, and without the faults that need a real process. */

@@ -246,7 +246,7 @@ public final class TestRun {
     private Verdict checkAndReport(TestRecord recorded, Map<String, ByteSource> stderr, Conditions conditions,
                                    TestDirectory store) throws IOException, InterruptedException {
         Evaluation evaluation = new Evaluation(recorded, options, conditions);
-        TestResults results = CauseSearch.addCause(evaluation.results(), recorded, stderr, options.command(), console);
+        TestResults results = CauseSearch.addCause(evaluation.results(), recorded, stderr, options.arguments(), console);
         save(recorded, evaluation, results, store);
         link(store);
         stored = true;

@@ -200,7 +200,7 @@ final class Simulation implements NodeControl {
     }
 
     private Optional<Diagnosis> diagnosis(List<TimedMessage> messages) {
-        return Diagnosis.of(results, trace(messages), Map.of(), "maelstrom test");
+        return Diagnosis.of(results, trace(messages), Map.of(), List.of("test"));
     }
 
     /** Searches the journal, as if a peer's message had reached n0 just as the first wrong read began. */
