@@ -40,13 +40,12 @@ final class NodeInstance {
      */
     NodeInstance(NodeOptions options, HandOver intake, HandOver.Writer lane, DutyCycle.Input input, OutputStream out,
             PrintStream err, LongSupplier clock, Consumer<String> onFailure) {
-        boolean combining = options.flusher == NodeOptions.Turns.combining;
         Random random = new Random(Seed.draw());
         warnings = new Warnings(err, clock);
         outbox = new StreamOutbox(out);
         submitter = new Submitter(intake, lane, clock, options.maxWaiting);
         flusher = new Flusher(intake, outbox, clock, random, options.flusherSettings(), Extension.NONE);
-        dutyCycle = new DutyCycle(flusher, intake, combining, options.idle, input, onFailure);
+        dutyCycle = new DutyCycle(flusher, intake, options.flusher, options.idle, input, onFailure);
         handler = new StdinHandler(new RequestHandler(submitter, warnings), dutyCycle, options.idle, clock, warnings);
         flusherThread = new Thread(dutyCycle, "flusher");
     }

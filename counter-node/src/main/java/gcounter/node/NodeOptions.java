@@ -1,5 +1,6 @@
 package gcounter.node;
 
+import gcounter.node.flusher.DutyCycle.Turns;
 import gcounter.node.flusher.FlusherSettings;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.rehearsal.Rehearsal;
@@ -26,8 +27,6 @@ final class NodeOptions {
     enum Ack { durable, local }
 
     enum Reads { view, fresh }
-
-    enum Turns { combining, thread }
 
     @Option(names = "--ack", paramLabel = "durable|local", description = {
         "When add_ok is sent. durable: when seq-kv has confirmed the commit, so that kill -9 at any moment loses no"

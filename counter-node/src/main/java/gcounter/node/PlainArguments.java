@@ -1,5 +1,6 @@
 package gcounter.node;
 
+import gcounter.node.flusher.DutyCycle.Turns;
 import gcounter.node.intake.IdleStrategy;
 import java.util.HashSet;
 import java.util.Set;
@@ -38,7 +39,7 @@ final class PlainArguments {
             switch (name) {
                 case "--ack" -> options.ack = constant(NodeOptions.Ack.values(), value);
                 case "--read" -> options.reads = constant(NodeOptions.Reads.values(), value);
-                case "--flusher" -> options.flusher = constant(NodeOptions.Turns.values(), value);
+                case "--flusher" -> options.flusher = constant(Turns.values(), value);
                 case "--idle" -> options.idle = constant(IdleStrategy.values(), value);
                 case "--commit-interval" -> options.commitMillis = Double.parseDouble(value);
                 case "--slots" -> options.slots = Integer.parseInt(value);

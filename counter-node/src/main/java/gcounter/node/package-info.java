@@ -16,7 +16,6 @@
  * <li>{@code flusher}: group commit, reads, timers, and the choice of the thread that runs them
  * <li>{@code handler}: the thread that reads stdin
  * <li>{@code rehearsal}: scripted requests before {@code init_ok}, which load and compile the code
- * <li>{@code keyed}: idempotency keys for the daemon; {@code maelstrom/counter} does not use them
  * </ol>
  *
  * <h2>Threads</h2>

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.State;
  */
 @State(Scope.Thread)
 public class ParsingHandler extends Handler {
-    private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
+    private final RequestScanner scanner = new RequestScanner(new ClientTable());
     private final byte[][] lines = IntStream.range(0, CLIENTS).mapToObj(ParsingHandler::lineOf).toArray(byte[][]::new);
 
     private static byte[] lineOf(int client) {

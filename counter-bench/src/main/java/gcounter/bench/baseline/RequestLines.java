@@ -35,7 +35,7 @@ final class RequestLines implements MessagePassingQueue.Consumer<Event>, Lane.Si
 
     private final LineFramer framer;
     private final Receiver receiver;
-    private final ClientTable clients = new ClientTable(null);
+    private final ClientTable clients = new ClientTable();
     private final RequestScanner scanner = new RequestScanner(clients);
     private final Intake parsed = new Intake(1, 2);
     private final Warnings warnings = new Warnings(System.err, CLOCK);

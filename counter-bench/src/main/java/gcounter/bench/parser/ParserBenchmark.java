@@ -58,7 +58,7 @@ public class ParserBenchmark extends AbstractBenchmark implements RequestSink {
     @Param
     public Parser parser;
 
-    private final ClientTable clients = new ClientTable(null);
+    private final ClientTable clients = new ClientTable();
     private final RequestScanner scanner = new RequestScanner(clients);
     private final Map<String, Client> clientsByName = new HashMap<>();
     private final ObjectReader reader = Json.MAPPER.readerFor(Message.class);

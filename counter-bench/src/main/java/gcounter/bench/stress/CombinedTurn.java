@@ -1,6 +1,7 @@
 package gcounter.bench.stress;
 
 import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.DutyCycle.Turns;
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
@@ -37,7 +38,7 @@ public class CombinedTurn {
     private final Intake intake = new Intake(1, 2);
     private final Flusher flusher =
             new Flusher(intake, OUTBOX, System::nanoTime, new Random(1), SETTINGS, Extension.NONE);
-    private final DutyCycle dutyCycle = new DutyCycle(flusher, intake, true, IdleStrategy.park,
+    private final DutyCycle dutyCycle = new DutyCycle(flusher, intake, Turns.combining, IdleStrategy.park,
             null, System.err::println);
     private int tasks;
 

@@ -34,6 +34,9 @@ public final class DutyCycle implements Runnable {
         NO_INPUT
     }
 
+    /** Who runs turns: handlers too, or only the flusher's thread. Spelled as on the command line. */
+    public enum Turns { combining, thread }
+
     /** The input of a node's only handler. */
     public interface Input {
         /** Makes the handler stop after its current read, and report {@link End#NO_INPUT}. */
@@ -61,17 +64,16 @@ public final class DutyCycle implements Runnable {
     private volatile long sleepsUntil;
 
     /**
-     * @param combining whether handlers run turns
      * @param input     is closed before the last turn, so that this turn answers every request that was read; null if
      *                  the handlers are stopped in another way
      * @param onFailure receives the reason if the node can't continue; the flusher's thread ends after that call
      */
-    public DutyCycle(Flusher flusher, HandOver intake, boolean combining, IdleStrategy strategy, Input input,
+    public DutyCycle(Flusher flusher, HandOver intake, Turns turns, IdleStrategy strategy, Input input,
             Consumer<String> onFailure) {
         this.flusher = flusher;
         this.intake = intake;
         this.doorbell = intake.doorbell();
-        this.combining = combining;
+        this.combining = turns == Turns.combining;
         this.strategy = strategy;
         this.onFailure = onFailure;
         this.shutdown = new Shutdown(flusher, intake, lock, strategy, input);
@@ -145,7 +147,7 @@ public final class DutyCycle implements Runnable {
     /** Waits until there is work, or until a turn is due. A turn on a handler may postpone the due time. */
     private void idle() {
         if (strategy != IdleStrategy.park) {
-            strategy.pause();
+            strategy.spinOrYield();
             return;
         }
         long wait;

@@ -4,33 +4,43 @@ import gcounter.node.intake.Event;
 
 /**
  * A second writer in this process, with its own entry of the counter and its own slot. The flusher passes adds with
- * keys to the extension, and lets the extension commit in each turn. {@code KeyedAdds} is the implementation that
- * serves {@code Submitter.addOnce}.
+ * keys to it, and lets it commit in each turn. The daemon has one. The defaults suit a node without such adds.
  */
 public interface Extension {
-    /** For a node without adds with keys. */
-    Extension NONE = new NoExtension();
+    Extension NONE = new Extension() { };
 
     /** Adds its entries to the replica's counter. Called at init, and for each later generation of the store. */
-    void attach(Replica replica);
+    default void attach(Replica replica) {}
 
     /**
      * Claims its slot, after the node has claimed its own. It then has to confirm the main slot with {@link
      * Replica#unlessFenced}, because it may have taken its slot from a successor.
      */
-    void claim(Runnable done);
+    default void claim(Runnable done) {
+        done.run();
+    }
 
-    void accept(Event.KeyedAdd add);
+    default void accept(Event.KeyedAdd add) {
+        throw new IllegalStateException("adds with keys need a Flusher with KeyedAdds");
+    }
 
     /** Starts a commit if one is due, and returns how many it started. Called once the node is ready. */
-    int start();
+    default int start() {
+        return 0;
+    }
 
     /** How many of its adds wait for their reply. */
-    int waiting();
+    default int waiting() {
+        return 0;
+    }
 
     /** How many adds it has taken. */
-    long adds();
+    default long adds() {
+        return 0;
+    }
 
     /** How many commits it has started. */
-    long commits();
+    default long commits() {
+        return 0;
+    }
 }

@@ -93,7 +93,7 @@ final class Shutdown {
         if (strategy == IdleStrategy.park) {
             intake.doorbell().sleep(PAUSE, () -> !intake.isEmpty());
         } else {
-            strategy.pause();
+            strategy.spinOrYield();
         }
         flusher.turn();
     }

@@ -18,7 +18,7 @@ import gcounter.node.wire.RequestScanner;
  */
 public final class RequestHandler {
     private final Submitter submitter;
-    private final ClientTable clients = new ClientTable(null);
+    private final ClientTable clients = new ClientTable();
     private final RequestScanner scanner = new RequestScanner(clients);
     private final SlowPath slowPath;
 

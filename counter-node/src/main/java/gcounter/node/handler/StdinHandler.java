@@ -80,7 +80,7 @@ public final class StdinHandler {
         }
         long start = clock.getAsLong();
         while (in.available() == 0 && clock.getAsLong() - start < LONGEST_POLL) {
-            idle.pause();
+            idle.spinOrYield();
         }
     }
 }

@@ -9,8 +9,8 @@ public enum IdleStrategy {
     /** Like yield, but lets no other thread run, so it occupies up to two cores. */
     spin;
 
-    /** Waits between two polls. */
-    public void pause() {
+    /** Waits between two polls. Threads that {@link #park} don't poll, so they don't call this. */
+    public void spinOrYield() {
         if (this == yield) {
             Thread.yield();
         } else {

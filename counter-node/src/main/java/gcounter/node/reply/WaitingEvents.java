@@ -24,12 +24,12 @@ public final class WaitingEvents<R extends Event.Request> extends Backlog {
     }
 
     @Override
-    long oldestReadAt() {
+    protected long oldestReadAt() {
         return queue.getFirst().readAt();
     }
 
     @Override
-    void failOldest(int code, String text) {
+    protected void failOldest(int code, String text) {
         replies.error(queue.removeFirst(), code, text);
     }
 }

@@ -57,12 +57,12 @@ public final class WaitingRequests extends Backlog {
     }
 
     @Override
-    long oldestReadAt() {
+    protected long oldestReadAt() {
         return readAts[first];
     }
 
     @Override
-    void failOldest(int code, String text) {
+    protected void failOldest(int code, String text) {
         replies.error(clients[first], messageIds[first], readAts[first], code, text);
         removeFirst();
     }

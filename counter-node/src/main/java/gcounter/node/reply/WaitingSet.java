@@ -50,12 +50,12 @@ public final class WaitingSet<R extends Event.Request> extends Backlog {
     }
 
     @Override
-    long oldestReadAt() {
+    protected long oldestReadAt() {
         return entries.iterator().next().request.readAt();
     }
 
     @Override
-    void failOldest(int code, String text) {
+    protected void failOldest(int code, String text) {
         Entry<R> oldest = entries.iterator().next();
         entries.remove(oldest);
         replies.error(oldest.request, code, text);

@@ -81,21 +81,21 @@ public final class ExtraSlots implements Timer {
      * Prepares the next commit, and returns its slot; null if no commit should start now. The caller has to start that
      * commit, with the number from {@link #announcement(Slot)}.
      *
-     * <p>This is a command, so call it once in a turn. It plans the announcement, starts claims, and sets the timer.
+     * <p>Call it once in a turn, because it plans the announcement, starts claims, and sets the timer.
      *
      * @param committed the largest total that a slot is known to hold
      * @param waiting   how many adds wait for their reply, those of the commits in flight included
      * @param closing   whether the node is about to end, and has to settle at once
      */
-    public Slot next(long total, long committed, int waiting, boolean closing, long now) {
+    public Slot prepareCommit(long total, long committed, int waiting, boolean closing, long now) {
         if (hasToSettle || pacing.pays(waiting)) {
-            return nextOfAll(total, committed, waiting, closing, now);
+            return prepareAmongAll(total, committed, waiting, closing, now);
         }
         boolean isUncommitted = total > committed; // new adds, or those of a commit in doubt
         return isUncommitted && main.isIdle() ? main : null;
     }
 
-    private Slot nextOfAll(long total, long committed, int waiting, boolean closing, long now) {
+    private Slot prepareAmongAll(long total, long committed, int waiting, boolean closing, long now) {
         long inFlight = claims.largestInFlight();
         long covered = Math.max(committed, inFlight);
         boolean isCommitting = inFlight != SlotValue.NO_TOTAL;
@@ -170,7 +170,7 @@ public final class ExtraSlots implements Timer {
         return announcement.isSettled(total);
     }
 
-    /** Nanoseconds until {@link #next} may choose a slot without a further event. */
+    /** Nanoseconds until {@link #prepareCommit} may choose a slot without a further event. */
     @Override
     public long untilNext(long now) {
         return pacing.untilTimer(now);

@@ -27,12 +27,15 @@ public final class ClientTable {
     private Client[] clients = new Client[MIN_PLACES];
     private int size;
 
-    /** @param origin of all these clients, see {@link Client#origin} */
-    public ClientTable(Object origin) {
-        this(origin, MAX_CLIENTS);
+    /** A table of clients without an origin. */
+    public ClientTable() {
+        this(null, MAX_CLIENTS);
     }
 
-    /** @param maxClients how many clients it holds at most: a power of two, and at least 8 */
+    /**
+     * @param origin     of all these clients, see {@link Client#origin}
+     * @param maxClients how many clients it holds at most: a power of two, and at least 8
+     */
     public ClientTable(Object origin, int maxClients) {
         this.origin = origin;
         this.maxPlaces = 2 * maxClients;

@@ -91,7 +91,7 @@ public final class LineFramer {
             return;
         }
         if (shapes == null) {
-            shapes = new ShapeScanner(true);
+            shapes = new ShapeScanner(ShapeScanner.OtherMembers.SKIP);
         }
         position = shapes.scan(buffer, position, limit, clients, sink);
         scanned = position;

@@ -38,9 +38,11 @@ public final class ShapeScanner {
     private long messageId;
     private long delta;
 
-    /** @param skipsOtherMembers whether it takes requests whose body has members that mean nothing to the node */
-    public ShapeScanner(boolean skipsOtherMembers) {
-        shapes = new ShapeTree(skipsOtherMembers);
+    /** What it does with a request whose body has members that mean nothing to the node. */
+    public enum OtherMembers { SKIP, LEAVE_TO_CALLER }
+
+    public ShapeScanner(OtherMembers others) {
+        shapes = new ShapeTree(others == OtherMembers.SKIP);
     }
 
     /**

@@ -21,7 +21,7 @@ final class ShapeTree extends TokenScanner {
     private static final int MAX_LINE = 512;
     private static final long DEST = word("dest");
 
-    private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
+    private final RequestScanner scanner = new RequestScanner(new ClientTable());
     private final Step root = new Step(new byte[0], 0, 0, Then.LITERAL);
     private final boolean skipsOtherMembers;
     private int steps;

@@ -34,8 +34,8 @@ class AllocationTest {
             FlusherSettings.DEFAULTS.withLimits(GROUP, GROUP), Extension.NONE);
     private final Submitter submitter = new Submitter(intake, intake.lane(0), System::nanoTime, 1 << 20);
     private final RequestHandler handler = new RequestHandler(submitter, new Warnings(System.err, System::nanoTime));
-    private final ShapeScanner shapes = new ShapeScanner(true);
-    private final ClientTable clients = new ClientTable(null);
+    private final ShapeScanner shapes = new ShapeScanner(ShapeScanner.OtherMembers.SKIP);
+    private final ClientTable clients = new ClientTable();
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

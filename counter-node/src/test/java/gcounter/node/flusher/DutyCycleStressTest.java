@@ -3,6 +3,7 @@ package gcounter.node.flusher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.node.NodeRig;
+import gcounter.node.flusher.DutyCycle.Turns;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.testkit.Await;
 import java.io.OutputStream;
@@ -43,7 +44,8 @@ class DutyCycleStressTest {
         FlusherSettings settings = FlusherSettings.DEFAULTS.withLimits(64, 1 << 17)
                 .withSpreadingNanos(interval, interval);
         NodeRig node = new NodeRig(System::nanoTime, settings, new Counting());
-        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), combining, strategy, null, failure::set);
+        Turns turns = combining ? Turns.combining : Turns.thread;
+        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), turns, strategy, null, failure::set);
         Thread thread = new Thread(dutyCycle, "flusher");
         thread.start();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gcounter.node.FakeClock;
 import gcounter.node.NodeRig;
 import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.DutyCycle.Turns;
 import gcounter.node.intake.IdleStrategy;
 import gcounter.node.wire.ByteBuilder;
 import java.io.ByteArrayInputStream;
@@ -51,7 +52,8 @@ class StdinHandlerTest {
             throws IOException {
         FakeClock clock = new FakeClock();
         NodeRig node = new NodeRig(clock, 1, NodeRig.DURABLE);
-        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), combining, IdleStrategy.park, null, null);
+        Turns turns = combining ? Turns.combining : Turns.thread;
+        DutyCycle dutyCycle = new DutyCycle(node.flusher(), node.intake(), turns, IdleStrategy.park, null, null);
         String request = NodeRig.line("c1", "{\"type\":\"read\",\"msg_id\":1}") + "\n";
         int firstRead = 8192;
         byte[] input = ByteBuilder.utf8(" ".repeat(firstRead + secondRead - request.length()) + request);

@@ -1,6 +1,7 @@
 package gcounter.node.simulation;
 
 import gcounter.node.flusher.DutyCycle;
+import gcounter.node.flusher.DutyCycle.Turns;
 import gcounter.node.flusher.Extension;
 import gcounter.node.flusher.Flusher;
 import gcounter.node.flusher.FlusherSettings;
@@ -105,7 +106,7 @@ final class PipedNode {
                 .withLimits(FlusherSettings.DRAIN_LIMIT, maxWaiting)
                 .withCommitNanos(Scenario.commitNanos(random));
         Flusher flusher = new Flusher(intake, outbox, this::passTime, random, settings, Extension.NONE);
-        dutyCycle = new DutyCycle(flusher, intake, false, IdleStrategy.spin, null, reason -> {
+        dutyCycle = new DutyCycle(flusher, intake, Turns.thread, IdleStrategy.spin, null, reason -> {
             throw violation("failed", reason);
         });
     }

@@ -12,7 +12,7 @@ class ClientTableTest {
     @ParameterizedTest
     @ValueSource(strings = {"c", "a-longer-name-"})
     void keepsTenThousandClients(String prefix) {
-        ClientTable table = new ClientTable(null);
+        ClientTable table = new ClientTable();
         for (int i = 0; i < 3; i++) {
             findAll(table, prefix, 10_000); // lets the table grow
         }
@@ -31,7 +31,7 @@ class ClientTableTest {
     /** "Aa" and "BB" have the same hash. */
     @Test
     void keepsNamesWithTheSameHashApart() {
-        ClientTable table = new ClientTable(null);
+        ClientTable table = new ClientTable();
         for (int i = 0; i < 1000; i++) {
             String name = Integer.toBinaryString(256 + i % 256).replace("0", "Aa").replace("1", "BB");
             assertThat(find(table, name).name()).isEqualTo(name);

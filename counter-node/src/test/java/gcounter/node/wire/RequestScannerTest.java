@@ -28,7 +28,7 @@ class RequestScannerTest {
                     + "\"in_reply_to\":4412345678901234}}",
             "{\"dest\":\"n1\",\"body\":{\"delta\":999999999999999999,\"type\":\"add\",\"msg_id\":3},\"src\":\"c1\"}");
 
-    private final RequestScanner scanner = new RequestScanner(new ClientTable(null));
+    private final RequestScanner scanner = new RequestScanner(new ClientTable());
 
     @Test
     void scansPlainRequests() {

@@ -24,8 +24,8 @@ class ShapeScannerTest implements RequestSink {
     /** More than enough lines to learn a shape. */
     private static final int LESSON = 100;
 
-    private final ShapeScanner shapes = new ShapeScanner(true);
-    private final ClientTable clients = new ClientTable(null);
+    private final ShapeScanner shapes = new ShapeScanner(ShapeScanner.OtherMembers.SKIP);
+    private final ClientTable clients = new ClientTable();
     private final RequestScanner scanner = new RequestScanner(clients);
     private final List<String> requests = new ArrayList<>();
 

@@ -1,5 +1,7 @@
 package gcounter.services.message;
 
+import java.util.Arrays;
+
 /**
  * A fast path for {@code add_ok} and {@code read_ok}, in the exact form that {@code counter} and {@code counterd}
  * write. {@link MessageParser} handles all other lines.
@@ -51,16 +53,12 @@ final class ReplyScanner {
     }
 
     private boolean skip(byte[] expected) {
-        if (end - position < expected.length) {
-            return false;
+        int after = position + expected.length;
+        boolean matches = after <= end && Arrays.equals(bytes, position, after, expected, 0, expected.length);
+        if (matches) {
+            position = after;
         }
-        for (int i = 0; i < expected.length; i++) {
-            if (bytes[position + i] != expected[i]) {
-                return false;
-            }
-        }
-        position += expected.length;
-        return true;
+        return matches;
     }
 
     /** Reads a number without a sign or leading zeros. */
