@@ -1,8 +1,8 @@
 package gcounter.daemon.keyed;
 
+import gcounter.daemon.keyed.WaitingSet.Entry;
 import gcounter.node.flusher.Replica;
 import gcounter.node.intake.Event;
-import gcounter.node.reply.WaitingSet.Entry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package gcounter.daemon.keyed;
 
+import gcounter.daemon.keyed.WaitingSet.Entry;
 import gcounter.node.intake.Event;
-import gcounter.node.reply.WaitingSet.Entry;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -1,9 +1,8 @@
 package gcounter.daemon.keyed;
 
+import gcounter.daemon.keyed.WaitingSet.Entry;
 import gcounter.node.flusher.Replica;
 import gcounter.node.intake.Event;
-import gcounter.node.reply.WaitingSet;
-import gcounter.node.reply.WaitingSet.Entry;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.node.wire.ErrorCode;
 import java.util.ArrayList;

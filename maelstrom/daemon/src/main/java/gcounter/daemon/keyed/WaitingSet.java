@@ -1,6 +1,8 @@
-package gcounter.node.reply;
+package gcounter.daemon.keyed;
 
 import gcounter.node.intake.Event;
+import gcounter.node.reply.Backlog;
+import gcounter.node.reply.Replies;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
