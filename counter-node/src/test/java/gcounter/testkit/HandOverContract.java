@@ -126,15 +126,13 @@ public abstract class HandOverContract {
     protected void countsRequestsFromSubmissionToRelease() {
         writer.add(CLIENTS.get(0), 1, 0, 0);
         writer.put(CLIENTS.get(0), 2, 0, Lane.READ);
-        assertThat(writer.onTheWay()).isEqualTo(2);
+        assertThat(writer.addsOnTheWay()).isOne();
 
         writer.publish();
         handOver.drain(events::add, this::onRequest, 2);
-        assertThat(writer.onTheWay()).isEqualTo(2);
         assertThat(writer.addsOnTheWay()).isOne();
 
         handOver.release();
-        assertThat(writer.onTheWay()).isZero();
         assertThat(writer.addsOnTheWay()).isZero();
     }
 

@@ -79,11 +79,6 @@ public final class LockedLane implements HandOver.Writer {
     }
 
     @Override
-    public long onTheWay() {
-        return ring.onTheWay();
-    }
-
-    @Override
     public long addsOnTheWay() {
         return ring.addsOnTheWay();
     }

@@ -120,10 +120,6 @@ final class Ring {
         writer.publishedSum = writer.sum;
     }
 
-    long onTheWay() {
-        return writer.tail - reader.released;
-    }
-
     long addsOnTheWay() {
         return writer.tail - writer.others - reader.releasedAdds;
     }

@@ -13,9 +13,6 @@ import org.jctools.queues.MpscArrayQueue;
 /**
  * Hands one handler's requests to the flusher with a {@code LongAdder}, and one element of a JCTools queue for each.
  * Like the node, it publishes a whole batch at once: with one update of the adder, and one claim of places.
- *
- * <p>The handler counts the requests that it has put, and the flusher those that it has released. {@code onTheWay}
- * returns the difference. Both also count the adds among them, for {@code addsOnTheWay}.
  */
 final class QueueHandOver extends HandOver {
     /** More requests than one read of a pipe returns. */
@@ -39,11 +36,9 @@ final class QueueHandOver extends HandOver {
         }
     };
     final Writer writer = new BatchWriter();
-    /** The flusher's counts since the start. */
-    private long drainedRequests;
+    /** The flusher's count since the start. */
     private long drainedAdds;
-    /** The same counts at the end of the last turn, for the handler to read. */
-    private volatile long releasedRequests;
+    /** The same count at the end of the last turn, for the handler to read. */
     private volatile long releasedAdds;
 
     /** The handler's end. */
@@ -53,8 +48,6 @@ final class QueueHandOver extends HandOver {
         private long batchSum;
         /** The index of the batch's next request to enter the queue. */
         private int nextToQueue;
-        /** How many requests the earlier batches had. */
-        private long publishedRequests;
         /** How many adds all batches have had, including this one. */
         private long putAdds;
 
@@ -89,7 +82,6 @@ final class QueueHandOver extends HandOver {
                     awaitRoom();
                 }
             }
-            publishedRequests += batchLength;
             batchLength = 0;
             nextToQueue = 0;
         }
@@ -98,11 +90,6 @@ final class QueueHandOver extends HandOver {
         @Override
         public Object get() {
             return batch[nextToQueue++];
-        }
-
-        @Override
-        public long onTheWay() {
-            return publishedRequests + batchLength - releasedRequests;
         }
 
         @Override
@@ -142,7 +129,6 @@ final class QueueHandOver extends HandOver {
                 events++;
             }
         }
-        drainedRequests += requests;
         drainedAdds += adds;
         return events + requests;
     }
@@ -160,7 +146,6 @@ final class QueueHandOver extends HandOver {
     @Override
     public void release() {
         releasedAdds = drainedAdds;
-        releasedRequests = drainedRequests;
         if (hasRoom.getAsBoolean()) {
             room.ring();
         }

@@ -194,11 +194,6 @@ public final class Driver {
         return cpuClock.read().map(reading -> (double) reading.total()).orElse(Double.NaN);
     }
 
-    /** Returns the number of replies so far. */
-    public long answered() {
-        return answered;
-    }
-
     /** Waits until every request has its reply. */
     public void awaitAll() {
         send();
