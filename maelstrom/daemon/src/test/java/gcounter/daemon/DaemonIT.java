@@ -10,7 +10,7 @@ import gcounter.daemon.server.HttpRules;
 import gcounter.daemon.server.Log;
 import gcounter.daemon.store.Store;
 import gcounter.services.Fixtures;
-import gcounter.services.kv.ImmediateBackend;
+import gcounter.services.kv.QueuedBackend;
 import gcounter.services.message.Message;
 import gcounter.testkit.Await;
 import gcounter.testkit.BadJson;
@@ -349,11 +349,10 @@ class DaemonIT {
     void aDaemonLeavesTheStoreAloneUntilItHasAllItsAddresses() throws Exception {
         daemons.start("n0");
         List<Message> calls = new CopyOnWriteArrayList<>();
-        class Unused extends ImmediateBackend implements Store {
+        class Unused extends QueuedBackend implements Store {
             @Override
-            public Message answer(Message request) {
+            public void submit(Message request) {
                 calls.add(request);
-                throw new IllegalStateException("no call is expected");
             }
         }
         HostAndPort free = Fixtures.freeAddress();

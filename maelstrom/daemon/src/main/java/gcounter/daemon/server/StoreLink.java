@@ -16,7 +16,6 @@ import java.util.function.Function;
 /** Carries calls and answers between the flusher and the {@link Store}. It runs on one of the event loops. */
 public final class StoreLink {
     private final EventExecutor loop;
-    private final String node;
     private final Store store;
     private final Consumer<Event> intake;
     private final Runnable serve;
@@ -32,10 +31,9 @@ public final class StoreLink {
      * @param serve    gives the flusher a turn
      * @param useStore gets each store id in a turn of the flusher, before the first answer from that store
      */
-    public StoreLink(EventExecutor loop, String node, Function<Runnable, Store> factory, Consumer<Event> intake,
-            Runnable serve, Consumer<String> useStore) {
+    public StoreLink(EventExecutor loop, Function<Runnable, Store> factory, Consumer<Event> intake, Runnable serve,
+            Consumer<String> useStore) {
         this.loop = loop;
-        this.node = node;
         this.store = factory.apply(() -> execute(this::drain));
         this.intake = intake;
         this.serve = serve;
@@ -56,7 +54,7 @@ public final class StoreLink {
     void call(byte[] bodyStart, long messageId) {
         byte[] body = Bytes.concat(bodyStart, ByteBuilder.utf8(",\"msg_id\":" + messageId + '}'));
         execute(() -> {
-            store.submit(new Message(node, SeqKv.SERVICE, "", body));
+            store.submit(new Message("", SeqKv.SERVICE, "", body));
             drain();
         });
     }

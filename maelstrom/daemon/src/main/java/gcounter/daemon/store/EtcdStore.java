@@ -5,7 +5,7 @@ import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.etcd.EtcdService;
 import gcounter.services.etcd.SizeWatch;
 import gcounter.services.etcd.StoreSize;
-import gcounter.services.kv.ReplyQueue;
+import gcounter.services.kv.QueuedBackend;
 import gcounter.services.message.Message;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,8 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The store on etcd: the plain client with a {@link StoreChoice}, and the plain service with a {@link KeyGate}. */
-public final class EtcdStore implements Store {
-    private final ReplyQueue replies = new ReplyQueue();
+public final class EtcdStore extends QueuedBackend implements Store {
     private final StoreChoice choice;
     private final EtcdClient client;
     private final Term term;
@@ -34,7 +33,7 @@ public final class EtcdStore implements Store {
         KeyLeases leases = new KeyLeases(client, retention, System::nanoTime, new SplittableRandom());
         term = new Term(client, leases::forgetUpTo, System::nanoTime, InstantSource.system(), log);
         recovery = new Recovery(client, client::store, options.prefix(), leases.life(), System::nanoTime, log);
-        service = new EtcdService(client, options.prefix(), new KeyGate(term, recovery, leases), replies::add, log);
+        service = new EtcdService(client, options.prefix(), new KeyGate(term, recovery, leases), this::reply, log);
         size = new SizeWatch(client, System::nanoTime, log);
     }
 
@@ -94,7 +93,7 @@ public final class EtcdStore implements Store {
     public int drain(Consumer<Message> to) {
         client.drain();
         recovery.pollIfDue();
-        return replies.drain(to);
+        return super.drain(to);
     }
 
     @Override

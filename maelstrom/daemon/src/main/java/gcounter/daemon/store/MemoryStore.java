@@ -2,7 +2,7 @@ package gcounter.daemon.store;
 
 import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
-import gcounter.services.kv.ImmediateBackend;
+import gcounter.services.kv.QueuedBackend;
 import gcounter.services.kv.MemoryServices;
 import gcounter.services.message.Message;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A store in this process: the workbench's linearizable store, extended by {@code read_all}. Totals die with the
  * process. One thread only.
  */
-public final class MemoryStore extends ImmediateBackend implements Store {
+public final class MemoryStore extends QueuedBackend implements Store {
     /** The keys of adds may take one in so many bytes of the heap. */
     private static final int HEAP_SHARE = 5;
     /** The objects that remember a key, or a commit, in bytes. */
@@ -54,17 +54,18 @@ public final class MemoryStore extends ImmediateBackend implements Store {
     }
 
     @Override
-    public Message answer(Message request) {
+    public void submit(Message request) {
         JsonNode body = json(request);
         if (body.path("type").asString("").equals("read_all")) {
-            return Answers.to(request, body.path("msg_id"), Answers.of("read_all_ok").set("value", values()));
+            reply(Answers.to(request, body.path("msg_id"), Answers.of("read_all_ok").set("value", values())));
+            return;
         }
         keys.add(body.path("key").asString(""));
-        Message reply = ask(request.body());
-        if (!body.path("keys").isEmpty() && json(reply).path("type").asString("").equals("cas_ok")) {
+        Message answer = ask(request.body());
+        if (!body.path("keys").isEmpty() && json(answer).path("type").asString("").equals("cas_ok")) {
             count(body.path("keys"));
         }
-        return reply;
+        reply(answer);
     }
 
     /** Counts the keys of a commit. The store is full until the commits that no longer fit have expired. */

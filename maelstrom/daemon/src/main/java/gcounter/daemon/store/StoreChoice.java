@@ -3,12 +3,15 @@ package gcounter.daemon.store;
 import com.google.protobuf.ByteString;
 import gcounter.node.safeguard.Safeguard;
 import gcounter.services.etcd.Contents;
+import gcounter.services.etcd.EtcdCall;
 import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.etcd.Member;
 import gcounter.services.etcd.StorePolicy;
 import gcounter.services.shell.CommandText;
+import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,7 +21,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Decides where the counter's store is. For the client's thread, except where noted.
+ * Decides where the counter's store is, and lets no transaction run in another. For the client's thread.
  *
  * <ol>
  * <li>A starting node takes the store that wins the {@link Vote}, once an operator has given it an id. No rule can tell
@@ -28,7 +31,7 @@ import java.util.function.BiConsumer;
  * </ol>
  */
 final class StoreChoice implements StorePolicy {
-    private final StoreKey key;
+    private final ByteString key;
     private final EtcdOptions options;
     private final BiConsumer<String, String> log;
     /** Later generations that our store has outlived. They are left over, and no stall may send the node there. */
@@ -37,7 +40,7 @@ final class StoreChoice implements StorePolicy {
     private volatile boolean lacksCounter;
 
     StoreChoice(EtcdOptions options, BiConsumer<String, String> log) {
-        this.key = StoreKey.under(options.prefix());
+        this.key = ByteString.copyFromUtf8(options.prefix() + "store-id");
         this.options = options;
         this.log = log;
     }
@@ -54,17 +57,28 @@ final class StoreChoice implements StorePolicy {
 
     @Override
     public ByteString idKey() {
-        return key.key();
+        return key;
     }
 
+    /**
+     * Makes the id a condition of a transaction, which then reads the id if it fails. An enclosing transaction would be
+     * simpler, but etcd sends nested reads through its log, and does not hold nested puts against its quota.
+     */
     @Override
     public TxnRequest guard(TxnRequest transaction, Contents ours) {
-        return key.guard(transaction, ours);
+        TxnRequest.Builder guarded = transaction.toBuilder().addCompare(EtcdCall.holds(key, ours.id()));
+        for (RequestOp.Builder otherwise : guarded.getFailureBuilderList()) {
+            if (otherwise.hasRequestTxn()) {
+                otherwise.setRequestTxn(guard(otherwise.getRequestTxn(), ours));
+            }
+        }
+        return guarded.addFailure(EtcdCall.range(key)).build();
     }
 
     @Override
     public boolean wasStopped(TxnResponse answer, Contents ours) {
-        return StoreKey.wasStopped(answer, ours);
+        boolean isOurs = ours.isKnown() && EtcdCall.lastRead(answer).getValue().equals(ours.id());
+        return !answer.getSucceeded() && answer.getResponsesCount() > 0 && !isOurs;
     }
 
     /** If our store answers the probe, it has outlived the later generations that are known now. */
@@ -130,7 +144,15 @@ final class StoreChoice implements StorePolicy {
         log.accept("etcd no counter", "This node waits, because it has found no counter under the prefix "
                 + options.prefix() + " in etcd at " + member + ". Check whether --cluster or --store is mistyped. If "
                 + "etcd has lost its data, restore it, and restart no other daemon. Only to start a new counter, or to "
-                + "upgrade one of 1.3.0 or earlier," + password + " run: " + key.foundingCommand(member.etcdctl()));
+                + "upgrade one of 1.3.0 or earlier," + password + " run: " + foundingCommand(member));
+    }
+
+    /** It writes a random id unless there is one. It has no {@code "} or backslash, which the log would escape. */
+    private String foundingCommand(Member member) {
+        String name = key.toStringUtf8();
+        String id = Long.toHexString(new SecureRandom().nextLong());
+        return "{ echo 'version(`" + name + "`) = `0`'; echo; echo put " + name + " " + id + "; echo; echo; } | "
+                + member.etcdctl() + " txn";
     }
 
     private void reportMinority(Member member) {
@@ -169,6 +191,6 @@ final class StoreChoice implements StorePolicy {
         String id = StoreName.of(ours).nextId(StoreName.of(member.contents()));
         return "Leave this node running, because it may have totals that the member lacks. If the node's store is gone "
                 + "for good, and the counter is to go on with this member's data, run: " + member.etcdctl() + " put "
-                + key + " " + CommandText.quoted(id);
+                + key.toStringUtf8() + " " + CommandText.quoted(id);
     }
 }

@@ -55,7 +55,7 @@ public final class StillDaemon {
         options = new DaemonOptions("n0", "gcounter", Map.of(), null, null, rules, null, null, "memory", most, 256,
                 IDLE_SECONDS, 0, 8);
         StoreLink link =
-                new StoreLink(ImmediateEventExecutor.INSTANCE, "n0", _ -> store, intake::offer, () -> { }, id -> { });
+                new StoreLink(ImmediateEventExecutor.INSTANCE, _ -> store, intake::offer, () -> { }, id -> { });
         outbox = new NetworkOutbox(link, Map.of());
         FlusherSettings settings = FlusherSettings.DEFAULTS.withLimits(MOST_WAITING, MOST_WAITING)
                 .withSpreadingNanos(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1)).listingSlots();

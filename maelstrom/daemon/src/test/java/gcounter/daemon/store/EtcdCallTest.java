@@ -8,10 +8,13 @@ import gcounter.node.intake.Submitter;
 import gcounter.services.etcd.Contents;
 import gcounter.services.etcd.EtcdCall;
 import gcounter.services.etcd.EtcdError;
+import gcounter.services.etcd.EtcdOptions;
 import gcounter.services.etcd.RequestGate.Leases;
 import gcounter.services.kv.KeyValueRequest;
 import gcounter.services.kv.ServiceException;
 import io.etcd.jetcd.api.TxnRequest;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,7 +34,8 @@ class EtcdCallTest {
                 ByteString.copyFromUtf8(prefix + "keys/"), KeyValueRequest.of(cas));
         Contents store = new Contents(1, ByteString.copyFromUtf8("id"));
         Leases leases = new Leases(Long.MAX_VALUE, Long.MAX_VALUE);
-        TxnRequest sent = StoreKey.under(prefix).guard(call.transaction(leases), store);
+        EtcdOptions options = new EtcdOptions(List.of(), prefix, Duration.ZERO);
+        TxnRequest sent = new StoreChoice(options, (kind, text) -> { }).guard(call.transaction(leases), store);
 
         String advice = EtcdError.ALL.get("request is too large").advice();
 

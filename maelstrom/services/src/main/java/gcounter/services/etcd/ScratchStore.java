@@ -1,8 +1,7 @@
 package gcounter.services.etcd;
 
 import com.google.protobuf.ByteString;
-import gcounter.services.kv.Backend;
-import gcounter.services.kv.ReplyQueue;
+import gcounter.services.kv.QueuedBackend;
 import gcounter.services.message.Message;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -16,8 +15,7 @@ import java.util.function.Consumer;
  * Serves {@code seq-kv} and {@code lin-kv} for one test, both of them linearizable. Closing it deletes all keys under
  * its prefix. One thread submits and drains.
  */
-public final class ScratchStore implements Backend {
-    private final ReplyQueue replies = new ReplyQueue();
+public final class ScratchStore extends QueuedBackend {
     private final ByteString prefix;
     private final EtcdClient client;
     private final EtcdService service;
@@ -27,7 +25,7 @@ public final class ScratchStore implements Backend {
     public ScratchStore(EtcdOptions options, Runnable waker, BiConsumer<String, String> log) {
         prefix = ByteString.copyFromUtf8(options.prefix());
         client = new EtcdClient(options, waker, log);
-        service = new EtcdService(client, options.prefix(), new RequestGate() { }, replies::add, log);
+        service = new EtcdService(client, options.prefix(), new RequestGate() { }, this::reply, log);
         size = new SizeWatch(client, System::nanoTime, log);
     }
 
@@ -54,7 +52,7 @@ public final class ScratchStore implements Backend {
     @Override
     public int drain(Consumer<Message> to) {
         client.drain();
-        return replies.drain(to);
+        return super.drain(to);
     }
 
     @Override

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs Maelstrom's four services in memory. One thread only. */
-public final class MemoryServices extends ImmediateBackend {
+public final class MemoryServices extends QueuedBackend {
     private final Map<String, Service> services;
 
     /** Keeps idempotency keys for ten minutes. */
@@ -38,6 +38,11 @@ public final class MemoryServices extends ImmediateBackend {
     }
 
     @Override
+    public void submit(Message request) {
+        reply(answer(request));
+    }
+
+    /** Executes a request, and returns its reply or an error reply. */
     public Message answer(Message request) {
         JsonNode msgId = NullNode.getInstance();
         ObjectNode answer;

@@ -5,20 +5,25 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** The replies of a {@link Backend} that are ready. One thread only. */
-public final class ReplyQueue {
+/** A backend that queues its replies until they are drained. One thread only. */
+public abstract class QueuedBackend implements Backend {
     private final Queue<Message> ready = new ArrayDeque<>();
 
-    public void add(Message reply) {
+    protected final void reply(Message reply) {
         ready.add(reply);
     }
 
-    /** See {@link Backend#drain}. Replies that are added meanwhile wait for the next call. */
+    @Override
     public int drain(Consumer<Message> to) {
         int drained = ready.size();
         for (int i = 0; i < drained; i++) {
             to.accept(ready.remove());
         }
         return drained;
+    }
+
+    @Override
+    public void close() {
+        ready.clear();
     }
 }
