@@ -6,10 +6,7 @@ import gcounter.node.intake.Event;
 import gcounter.node.reply.Replies;
 import gcounter.node.wire.ErrorCode;
 
-/**
- * Extends a flusher by adds that have a key and are safe to repeat. All nodes of a cluster need it, unless the store
- * lists its keys.
- */
+/** Extends the flusher by adds that have a key and are safe to repeat. Flusher. */
 public final class KeyedAdds implements Extension {
     /** Follows a node's name in the name of its entry for adds with keys. */
     public static final String SUFFIX = "+keys";

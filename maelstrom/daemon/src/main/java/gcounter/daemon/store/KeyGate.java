@@ -5,8 +5,8 @@ import gcounter.services.etcd.RequestGate;
 import java.util.function.Consumer;
 
 /**
- * Lets a commit with keys go to etcd only while the process has a {@link Term}, the {@link Recovery} has found the store
- * open, and {@link KeyLeases} has a lease for the keys. For the client's thread.
+ * Lets a commit with keys go to etcd only in a {@link Term}, while the {@link Recovery} finds the store open, and with
+ * a lease from {@link KeyLeases}. For the client's thread.
  */
 record KeyGate(Term term, Recovery recovery, KeyLeases leases) implements RequestGate {
     @Override

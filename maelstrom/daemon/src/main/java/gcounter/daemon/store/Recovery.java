@@ -21,13 +21,9 @@ import java.util.function.Supplier;
 /**
  * Holds back what a restored store can't answer correctly yet. For the client's thread, except where noted.
  *
- * <p><b>The keys of adds</b> since the snapshot are lost, so their repeats would count again. A store therefore takes
- * keys only while {@code CLUSTER/keys-complete} names its store id and etcd's cluster id, as {@code ID@CLUSTER}. A
- * restore changes both, so it <em>closes</em> the store by itself. Any node that has used the new generation for the
- * life of a key <em>opens</em> it. A store that has neither this key nor a generation is new or upgraded, and opens at
- * once. Until a store opens, the key holds its name and the word "closed", so that a further restore shows too.
- *
- * <p><b>The totals</b> since the snapshot return as the nodes move to the new generation. So listings wait for that.
+ * <p>A store takes keys only while {@code CLUSTER/keys-complete} holds its name, as {@code ID@CLUSTER}. A store
+ * that has neither this key nor a generation is new or upgraded, and opens at once. Until a store opens, the key holds
+ * its name and the word "closed", so that a further restore shows too.
  */
 final class Recovery {
     /**

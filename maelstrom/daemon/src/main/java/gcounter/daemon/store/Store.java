@@ -6,7 +6,7 @@ import gcounter.services.kv.Backend;
 import java.util.Set;
 
 /**
- * The daemon's seq-kv: a {@code MemoryStore} or an {@code EtcdStore}. One event loop submits, drains and ticks, and any
+ * The daemon's seq-kv: a {@link MemoryStore} or an {@link EtcdStore}. One event loop submits, drains and ticks, and any
  * thread may ask for the state. The defaults describe a store that is never full, absent or restored.
  */
 public interface Store extends Backend {

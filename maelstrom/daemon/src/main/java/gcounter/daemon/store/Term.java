@@ -15,13 +15,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * A time in which this process was never held up for long. It lasts as long as a short lease that the process keeps
- * alive, and that each commit with keys needs. So etcd's clock, which also expires the keys, notices a pause, a
- * suspended machine or a stalled link, and an attempt that was held up beyond the life of its key can't count again.
- *
- * <p>When a term has <em>lapsed</em>, the attempts that the process holds may have any age. Those in its queue expire
- * before the next term begins. Those in its sockets are refused, because a connection takes keys only in the term in
- * which it was accepted.
+ * A time in which this process was never held up for long. It lasts as long as a short lease that each commit with
+ * keys needs. So etcd's clock, which also expires the keys, notices a pause, a suspended machine or a stalled link.
  *
  * <p>A shorter break may hide a restore. A transaction can't compare etcd's cluster id, so a commit with keys would
  * succeed on the restored store, which may lack its keys. So after any break the process takes new {@link KeyLeases},

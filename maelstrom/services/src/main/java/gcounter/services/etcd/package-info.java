@@ -12,9 +12,6 @@
  * <li>If etcd refuses a token, {@code Login} renews the token, once for each call.
  * <li>If a connection is silent for 2.5 s, or its handshake has taken 4 s, {@code MemberConnection} opens another
  *     connection for the next call. {@code Members} also reconnects while no member serves our store.
- * <li>If etcd grants no lease, or has lost one, {@code KeyLeases} requests another when the node repeats its commit.
- * <li>If the process was paused or cut off, {@code Term} keeps the commits with keys that it holds from counting.
- * <li>If etcd was restored, {@code StoreChoice} waits for the operator, and {@code Recovery} holds back keys.
  * </ul>
  *
  * <p>It uses gRPC because etcd's JSON gateway is slower: three times for a transaction that swaps one value, and six
