@@ -2,15 +2,12 @@ package gcounter.daemon.store;
 
 import gcounter.services.json.Json;
 import gcounter.services.kv.Answers;
-import gcounter.services.kv.QueuedBackend;
 import gcounter.services.kv.MemoryServices;
+import gcounter.services.kv.QueuedBackend;
 import gcounter.services.message.Message;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
 import java.util.Queue;
-import java.util.Set;
 import java.util.SplittableRandom;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,7 +23,8 @@ public final class MemoryStore extends QueuedBackend implements Store {
     private static final int ENTRY_BYTES = 160;
 
     private final MemoryServices services;
-    private final Set<String> keys = new LinkedHashSet<>();
+    /** What has been written, because the services can't list it. */
+    private final ObjectNode values = Json.MAPPER.createObjectNode();
     private final long retentionNanos;
     private final long maxKeyBytes;
     /** The newest commits whose keys fit into {@link #maxKeyBytes}, oldest first. */
@@ -55,14 +53,16 @@ public final class MemoryStore extends QueuedBackend implements Store {
 
     @Override
     public void submit(Message request) {
-        JsonNode body = json(request);
+        JsonNode body = Json.MAPPER.readTree(request.body());
         if (body.path("type").asString("").equals("read_all")) {
-            reply(Answers.to(request, body.path("msg_id"), Answers.of("read_all_ok").set("value", values())));
+            reply(Answers.to(request, body.path("msg_id"), Answers.of("read_all_ok").set("value", values)));
             return;
         }
-        keys.add(body.path("key").asString(""));
-        Message answer = ask(request.body());
-        if (!body.path("keys").isEmpty() && json(answer).path("type").asString("").equals("cas_ok")) {
+        Message answer = services.answer(new Message(request.src(), "lin-kv", "", request.body()));
+        if (answer.type().equals("cas_ok") || answer.type().equals("write_ok")) {
+            values.set(body.path("key").asString(""), body.has("to") ? body.get("to") : body.get("value"));
+        }
+        if (answer.type().equals("cas_ok") && !body.path("keys").isEmpty()) {
             count(body.path("keys"));
         }
         reply(answer);
@@ -78,25 +78,5 @@ public final class MemoryStore extends QueuedBackend implements Store {
             keyBytes -= oldest.bytes();
             fullUntil = oldest.expiresAt();
         }
-    }
-
-    private ObjectNode values() {
-        ObjectNode values = Json.MAPPER.createObjectNode();
-        for (String key : keys) {
-            String read = Json.MAPPER.createObjectNode().put("type", "read").put("key", key).toString();
-            JsonNode found = json(ask(read.getBytes(StandardCharsets.UTF_8)));
-            if (found.has("value")) {
-                values.set(key, found.path("value"));
-            }
-        }
-        return values;
-    }
-
-    private Message ask(byte[] body) {
-        return services.answer(new Message("", "lin-kv", "", body));
-    }
-
-    private static JsonNode json(Message message) {
-        return Json.MAPPER.readTree(message.body());
     }
 }
