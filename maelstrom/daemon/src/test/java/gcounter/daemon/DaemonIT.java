@@ -349,12 +349,13 @@ class DaemonIT {
     void aDaemonLeavesTheStoreAloneUntilItHasAllItsAddresses() throws Exception {
         daemons.start("n0");
         List<Message> calls = new CopyOnWriteArrayList<>();
-        class Unused extends QueuedBackend implements Store {
+        class Recording extends QueuedBackend implements Store {
             @Override
             public void submit(Message request) {
                 calls.add(request);
             }
         }
+
         HostAndPort free = Fixtures.freeAddress();
         DaemonOptions options = new DaemonOptions("n0", "gcounter", Map.of(), free, daemons.address("n0"),
                 SAFE, null, null, "memory", 10, 4096, 600, 0, 8);
@@ -363,7 +364,7 @@ class DaemonIT {
                 readWithoutAnswer(free);
             }
         }, "n0");
-        Daemon second = new Daemon(options, waker -> new Unused(), earlyClient, reason -> { });
+        Daemon second = new Daemon(options, waker -> new Recording(), earlyClient, reason -> { });
 
         assertThatThrownBy(second::start).hasMessageContaining("can't listen");
         second.stop();

@@ -8,19 +8,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A backlog of requests that are answered in any order. They expire in the order of their arrival. */
-public final class WaitingSet<R extends Event.Request> extends Backlog {
+final class WaitingSet<R extends Event.Request> extends Backlog {
     private final Set<Entry<R>> entries = new LinkedHashSet<>();
     private final Consumer<Entry<R>> onExpired;
 
     /** A request's place in the set. It has an identity, because a client can send two requests that are equal. */
-    public static final class Entry<R> {
+    static final class Entry<R> {
         private final R request;
 
         private Entry(R request) {
             this.request = request;
         }
 
-        public R request() {
+        R request() {
             return request;
         }
     }
@@ -30,19 +30,19 @@ public final class WaitingSet<R extends Event.Request> extends Backlog {
      *
      * @param onExpired receives each request that has left the set with that error
      */
-    public WaitingSet(Replies replies, int code, String text, Consumer<Entry<R>> onExpired) {
+    WaitingSet(Replies replies, int code, String text, Consumer<Entry<R>> onExpired) {
         super(replies, code, text);
         this.onExpired = onExpired;
     }
 
-    public Entry<R> add(R request) {
+    Entry<R> add(R request) {
         Entry<R> entry = new Entry<>(request);
         entries.add(entry);
         return entry;
     }
 
     /** Returns whether the request was still waiting. If so, the caller has to answer it. */
-    public boolean remove(Entry<R> entry) {
+    boolean remove(Entry<R> entry) {
         return entries.remove(entry);
     }
 

@@ -2,7 +2,6 @@ package gcounter.lab.program;
 
 import com.google.common.io.MoreFiles;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

@@ -330,14 +330,11 @@ final class SweepCommand implements Callable<Integer> {
         return grid;
     }
 
-    private String warmUp() {
-        return warmUp != null ? warmUp : OptionRules.plain(timeLimit <= WARM_UP ? timeLimit / 2.0 : WARM_UP);
-    }
-
     private List<String> flags(boolean profilesEachTest) {
+        String usualWarmUp = OptionRules.plain(timeLimit <= WARM_UP ? timeLimit / 2.0 : WARM_UP);
         String recovery = jepsen.isGiven() ? JepsenFlags.RECOVERY_TIME : recoveryTime;
         List<String> flags = new ArrayList<>(List.of("--time-limit", Long.toString(timeLimit),
-                "--warm-up", warmUp(), "--recovery-time", recovery, "--no-report"));
+                "--warm-up", warmUp != null ? warmUp : usualWarmUp, "--recovery-time", recovery, "--no-report"));
         if (jepsen.isGiven()) {
             flags.addAll(List.of("--checks", "maelstrom"));
         }

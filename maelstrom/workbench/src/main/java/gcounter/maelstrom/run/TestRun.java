@@ -246,7 +246,8 @@ public final class TestRun {
     private Verdict checkAndReport(TestRecord recorded, Map<String, ByteSource> stderr, Conditions conditions,
                                    TestDirectory store) throws IOException, InterruptedException {
         Evaluation evaluation = new Evaluation(recorded, options, conditions);
-        TestResults results = CauseSearch.addCause(evaluation.results(), recorded, stderr, options.arguments(), console);
+        TestResults results =
+                CauseSearch.addCause(evaluation.results(), recorded, stderr, options.arguments(), console);
         save(recorded, evaluation, results, store);
         link(store);
         stored = true;
