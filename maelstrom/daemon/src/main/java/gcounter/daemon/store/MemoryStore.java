@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A store in this process: the workbench's linearizable store, extended by {@code read_all}. Totals die with the
+ * A store in this process: the services' linearizable store, extended by {@code read_all}. Totals die with the
  * process. One thread only.
  */
 public final class MemoryStore extends QueuedBackend implements Store {
