@@ -83,9 +83,10 @@ compiler=-XX:TieredStopAtLevel=1
 output="-Xlog:all=off:stdout -Xlog:jfr*=error:stderr -XX:+DisplayVMOutputToStderr"
 
 # run_node USER-OPTIONS PROGRAM [ARGUMENT...]: runs $jar. PROGRAM is a main class with its fixed arguments.
+# An experiment sets GCOUNTER_VARIANT_OPTS for a wrapper of a launcher, which may set USER-OPTIONS itself.
 # shellcheck disable=SC2086 # the program is a list of words
 run_node() {
-    options=$1 program=$2 archive=
+    options="$1${GCOUNTER_VARIANT_OPTS:+ $GCOUNTER_VARIANT_OPTS}" program=$2 archive=
     shift 2
     check_sources
     # In a clone, the build leaves an archive beside the jar.

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 public final class JvmOptions {
     /** The variable that the launchers of the node and the baselines read. */
     public static final String LAUNCHER_VARIABLE = "COUNTER_JAVA_OPTS";
+    /** Those launchers append it, so that options get past a wrapper that sets the first variable. */
+    static final String VARIANT_VARIABLE = "GCOUNTER_VARIANT_OPTS";
     private static final String TOOL_VARIABLE = "JAVA_TOOL_OPTIONS";
     /** The variables that {@code java} reads by itself. */
     public static final List<String> JAVA_VARIABLES = List.of(TOOL_VARIABLE, "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -25,12 +27,14 @@ public final class JvmOptions {
 
     /**
      * Returns the environment variable that adds options to a node's JVM, with its new value. The variable is
-     * COUNTER_JAVA_OPTS if the node's launcher reads it, and otherwise JAVA_TOOL_OPTIONS, which every JVM reads.
+     * one that the node's launcher reads, and otherwise JAVA_TOOL_OPTIONS, which every JVM reads.
      *
      * @param environment the node's variables so far; the options in them stay, unless they exclude a new one
      */
     public static Map.Entry<String, String> of(Path program, String options, Map<String, String> environment) {
-        String name = ProgramFiles.of(program).reads(LAUNCHER_VARIABLE) ? LAUNCHER_VARIABLE : TOOL_VARIABLE;
+        ProgramFiles files = ProgramFiles.of(program);
+        String direct = files.reads(LAUNCHER_VARIABLE) ? LAUNCHER_VARIABLE : TOOL_VARIABLE;
+        String name = files.wrapsOurLauncher() ? VARIANT_VARIABLE : direct;
         List<String> kept = compatible(List.of(environment.getOrDefault(name, "").split(" ")), List.of(options));
         return Map.entry(name, (String.join(" ", kept) + " " + options).strip());
     }

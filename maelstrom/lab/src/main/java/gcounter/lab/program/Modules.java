@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,13 +23,15 @@ public final class Modules {
     /** The extension of the modules, by the interpreter. */
     private static final Map<String, String> LANGUAGES =
             Map.of("python", "py", "ruby", "rb", "node", "js", "perl", "pm");
-    private static final Set<String> EXTENSIONS = Set.of("py", "rb", "js", "cjs", "mjs", "pl", "pm");
+    private static final Set<String> EXTENSIONS = Set.of("py", "rb", "js", "cjs", "mjs", "ts", "pl", "pm", "java");
     private static final int PACKAGE_LEVELS = 3;
     private static final int JAVA_LEVELS = 8;
-    /** A line that may load a module. Elsewhere, a variable could have the name of an unrelated file. */
-    private static final Pattern IMPORT = Pattern.compile("import|require|\\b(?:from|use|load)\\b| -m ");
-    /** The end of a line whose list of modules goes on in the next one. */
-    private static final Pattern CONTINUATION = Pattern.compile("[\\\\(,]\\R");
+    /**
+     * A line that may load a module, with the lines that continue its list. Elsewhere, a variable could have the name
+     * of an unrelated file.
+     */
+    private static final Pattern IMPORT = Pattern.compile(
+            "(?m)^(?=.*(?:import|require(?!d)|\\b(?:from|use|load)\\b| -m ))(?:import \\([^)]*|\\\\\\R|.)*+");
     private static final Pattern CLASS_PATH =
             Pattern.compile("(?:\\s-cp\\s+|-class-?path[\\s=]+|CLASSPATH=)((?:\\$\\([^)]*\\)|\\S)++)");
     /** The quotation marks in an entry of a class path, the directory that it computes, and a wildcard. */
@@ -51,13 +54,14 @@ public final class Modules {
      * @param roots the directories to search
      */
     static Set<Path> imported(Path script, String code, List<Path> roots) {
-        Stream<String> statements = CONTINUATION.matcher(code).replaceAll(" ").lines();
-        Set<String> words = words(statements.filter(IMPORT.asPredicate()).collect(Collectors.joining(" ")));
+        Set<String> words =
+                words(IMPORT.matcher(code).results().map(MatchResult::group).collect(Collectors.joining(" ")));
         Set<String> kinds = kinds(script);
         if (words.contains("-m") && code.contains("python")) {
             kinds.add("py");
         }
-        Predicate<File> isNamed = file -> words.contains(MoreFiles.getNameWithoutExtension(file.toPath()));
+        Set<String> names = kinds.contains("java") ? words(code) : words; // Java imports no class of its own package
+        Predicate<File> isNamed = file -> names.contains(MoreFiles.getNameWithoutExtension(file.toPath()));
         return find(kinds, roots, isNamed, PACKAGE_LEVELS);
     }
 

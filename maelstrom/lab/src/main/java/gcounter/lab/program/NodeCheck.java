@@ -51,7 +51,9 @@ public final class NodeCheck {
     public static Optional<String> uselessOptions(Path program, NodeJvm jvm, Path directory)
             throws InterruptedException {
         boolean trainsACache = JvmOptions.have("AOTCacheOutput", JvmOptions.ofANode(jvm.options()));
-        if (trainsACache || !ProgramFiles.of(program).isOurLauncher()) {
+        ProgramFiles files = ProgramFiles.of(program);
+        boolean isOurs = files.isOurLauncher() || (files.wrapsOurLauncher() && !jvm.options().isEmpty());
+        if (trainsACache || !isOurs) {
             return Optional.empty(); // a JVM without the node would replace that cache with a useless one
         }
         try {

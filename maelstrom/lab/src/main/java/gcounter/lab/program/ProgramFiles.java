@@ -80,7 +80,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         List<Path> paths = directories(usual, names);
         List<Path> beside = directories(List.of(directory), Modules.words(code));
         List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
-        List<Path> roots = Stream.of(List.of(directory), paths, inherited).flatMap(List::stream).distinct().toList();
+        List<Path> roots =
+                Stream.of(List.of(directory), paths, beside, inherited).flatMap(List::stream).distinct().toList();
 
         List<Path> named = new ArrayList<>(Modules.imported(script, code, roots));
         named.addAll(Modules.onClassPath(code, places));
@@ -126,6 +127,10 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** Returns whether the program is the launcher of our node or of a baseline. */
     public boolean isOurLauncher() {
         return !modules().isEmpty() && reads(JvmOptions.LAUNCHER_VARIABLE);
+    }
+
+    boolean wrapsOurLauncher() {
+        return !isOurLauncher() && files.stream().anyMatch(file -> script(file).contains(JvmOptions.VARIANT_VARIABLE));
     }
 
     /** Whether the program is a script that reads an environment variable, and does not merely set it. */

@@ -16,10 +16,10 @@ final class ScriptOutput {
     private static final String ARGUMENT = "(?:[^,()\\n]|" + GROUP + ")++";
     private static final String WORD = "(?:\\$" + GROUP + "|[^\\s;|&(])++";
     private static final String PATH_OBJECT = "(?:\\b\\w+|" + GROUP + ")";
-    private static final String MODE = " *(?:mode *= *)?[\"'][wa][bt]?[\"']";
+    private static final String MODE = "\\s*(?:mode *= *)?[\"'][wa][bt]?[\"']";
     private static final Pattern WRITE = Pattern.compile(String.join("|",
             "(?:(?<![=-])>++|\\btee(?: -a)? |cProfile -o |-Xlog:|-XX:StartFlightRecording) *" + WORD,
-            "\\bopen\\(" + ARGUMENT + "," + MODE,
+            "\\bopen\\(\\s*" + ARGUMENT + "," + MODE,
             PATH_OBJECT + "\\.(?:write_text|write_bytes|open\\(" + MODE + ")",
             "\\b(?:basicConfig|\\w*FileHandler|os\\.replace|os\\.rename)" + GROUP,
             "\\b(?:(?:write|append)File(?:Sync)?|createWriteStream|File\\.write)\\(" + ARGUMENT));

@@ -109,6 +109,9 @@ class FingerprintTest {
             start        | #!/bin/sh;cd sub && exec python3 node.py            | sub/node.py
             start        | #!/bin/sh;cd ./pm && exec python3 -m counter        | pm/counter/__main__.py
             bin/start.js | // see plot.js;/* plot */;require("../lib/main")    | lib/main.js
+            start.ts     | import { add } from './counter.ts'                  | counter.ts
+            Start.java   | class Start { Counter counter = new Counter() }     | Counter.java
+            start.py     | path.insert(0, join(here, "src"));import tuning     | src/tuning.py
             start.js     | require("./config")                                 | config.json
             bin/start    | #!/usr/bin/ruby;require_relative "../lib/counter"   | lib/counter.rb
             start.py     | \"""A node;for plot\""";from app import main          | common/knobs.py
@@ -147,6 +150,8 @@ class FingerprintTest {
             start.py % import sys, store                                      % store/sweep/plot.py
             start.py % import sys, \\~    store                                % store/sweep/plot.py
             start.py % from . import (~    store,~)                           % store/sweep/plot.py
+            start.py % f(required=False,~  help="the store", x="settings.json") % settings.json
+            start.py % open(~  join(here, "stats.txt"),~  "w")~"settings.json" % settings.json
             start    % exec java -cp out Node                                 % out/my/Node.class
             start    % exec java -cp "$(dirname "$0")/out:$MORE" my.Node      % out/my/Node.class
             start    % exec java --class-path "$here"/lib/* my.Node           % lib/node.jar
