@@ -4,6 +4,7 @@ import gcounter.lab.run.AtomicFile;
 import gcounter.lab.run.ReportLedger;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -23,11 +24,12 @@ public record OwnFiles(Path directory) {
         ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             Path file = text.getKey();
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            if (Files.isSymbolicLink(file) || (Files.exists(file) && !Files.isRegularFile(file))) {
-                Files.writeString(file, text.getValue()); // a link, a pipe or a device has to stay what it is
-            } else {
+            Path parent = Files.createDirectories(file.toAbsolutePath().getParent());
+            boolean isPlain = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(file);
+            if (Files.isWritable(parent) && (isPlain || Files.notExists(file, LinkOption.NOFOLLOW_LINKS))) {
                 AtomicFile.write(file, text.getValue());
+            } else {
+                Files.writeString(file, text.getValue()); // a link or a device stays, and a protected file is an error
             }
         }
     }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +27,16 @@ class OwnFilesTest {
 
         assertThat(report).hasContent("second");
         assertThat(old).hasContent("first");
+    }
+
+    @Test
+    void keepsAReportPrivate() throws IOException {
+        Set<PosixFilePermission> mine = PosixFilePermissions.fromString("rw-------");
+        Path report = Files.createFile(directory.resolve("report.md"), PosixFilePermissions.asFileAttribute(mine));
+
+        new OwnFiles(directory).write(Map.of(report, "text"));
+
+        assertThat(Files.getPosixFilePermissions(report)).isEqualTo(mine);
     }
 
     @Test

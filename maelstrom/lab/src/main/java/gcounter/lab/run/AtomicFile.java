@@ -13,6 +13,9 @@ public final class AtomicFile {
         // No file of the user has such a name.
         Path fresh = file.resolveSibling("." + file.getFileName() + "." + ProcessHandle.current().pid() + ".new");
         Files.writeString(fresh, text);
+        if (Files.exists(file)) {
+            Files.setPosixFilePermissions(fresh, Files.getPosixFilePermissions(file));
+        }
         Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 }
