@@ -1,5 +1,6 @@
 package gcounter.lab.document;
 
+import com.google.common.hash.Hashing;
 import gcounter.lab.document.plot.Chart;
 import gcounter.lab.document.plot.Drawing;
 import gcounter.lab.document.text.Html;
@@ -9,8 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -167,12 +166,8 @@ public final class Page {
     }
 
     private static String hash(String script) {
-        try {
-            return "sha256-" + Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256")
-                    .digest(script.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has it", e);
-        }
+        byte[] digest = Hashing.sha256().hashString(script, StandardCharsets.UTF_8).asBytes();
+        return "sha256-" + Base64.getEncoder().encodeToString(digest);
     }
 
     /** Opens a script or a style sheet, ours or uPlot's. Returns null if there is none of this name. */

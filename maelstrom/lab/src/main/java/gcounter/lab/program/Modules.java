@@ -26,10 +26,7 @@ public final class Modules {
     private static final Set<String> EXTENSIONS = Set.of("py", "rb", "js", "cjs", "mjs", "ts", "pl", "pm", "java");
     private static final int PACKAGE_LEVELS = 3;
     private static final int JAVA_LEVELS = 8;
-    /**
-     * A line that may load a module, with the lines that continue its list. Elsewhere, a variable could have the name
-     * of an unrelated file.
-     */
+    /** A statement that may load a module. Elsewhere, a variable could have the name of an unrelated file. */
     private static final Pattern IMPORT = Pattern.compile(
             "(?m)^(?=.*(?:import|require(?!d)|\\b(?:from|use|load)\\b| -m ))(?:import \\([^)]*|\\\\\\R|.)*+");
     private static final Pattern CLASS_PATH =

@@ -1,15 +1,14 @@
 package gcounter.lab.program;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -154,26 +153,24 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     }
 
     public static String hash(Collection<Path> files) {
+        Hasher digest = Hashing.sha256().newHasher();
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (Path file : files.stream().filter(Files::isReadable).toList()) {
                 digest(file, digest);
             }
-            return HexFormat.of().formatHex(digest.digest()).substring(0, DIGITS);
+            return digest.hash().toString().substring(0, DIGITS);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // every JDK has it
         }
     }
 
-    private static void digest(Path file, MessageDigest digest) throws IOException {
+    private static void digest(Path file, Hasher digest) throws IOException {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             jar.stream().filter(entry -> !ORIGIN.matcher(entry.getName()).matches())
                     .map(entry -> entry.getName() + " " + entry.getCrc() + "\n").sorted()
-                    .forEach(entry -> digest.update(entry.getBytes(StandardCharsets.UTF_8)));
+                    .forEach(entry -> digest.putString(entry, StandardCharsets.UTF_8));
         } catch (ZipException _) { // not a jar
-            digest.update(Files.readAllBytes(file));
+            digest.putBytes(Files.readAllBytes(file));
         }
     }
 }

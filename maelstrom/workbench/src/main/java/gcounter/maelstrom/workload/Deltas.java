@@ -12,7 +12,8 @@ public final class Deltas {
     /** Doubles, in which some languages keep all numbers, are exact up to 2^53. */
     private static final int SUM_BITS = 52;
 
-    private final int bits;
+    /** The base-2 logarithm of the largest delta. */
+    final int bits;
     private final RandomGenerator random;
 
     /** @param adds   the expected number of adds; more adds get smaller deltas, to keep the sum below 2^52 */
@@ -25,10 +26,5 @@ public final class Deltas {
     /** A number from 1 to {@code 2^bits}. */
     long next() {
         return 1 + random.nextLong(1L << bits);
-    }
-
-    /** The base-2 logarithm of the largest delta. */
-    int bits() {
-        return bits;
     }
 }

@@ -12,7 +12,7 @@ class DeltasTest {
         for (long adds : new long[] {1, 1L << 25, 1L << 40}) {
             Deltas deltas = new Deltas(adds, new Random(adds));
             for (int i = 0; i < 100_000; i++) {
-                assertThat(deltas.next()).isBetween(1L, 1L << deltas.bits());
+                assertThat(deltas.next()).isBetween(1L, 1L << deltas.bits);
             }
         }
     }
@@ -20,7 +20,7 @@ class DeltasTest {
     @Test
     void deltasAreSpreadEvenly() {
         Deltas deltas = new Deltas(1000, new Random(1));
-        assertThat(deltas.bits()).isEqualTo(40);
+        assertThat(deltas.bits).isEqualTo(40);
         int count = 100_000;
         double sum = 0;
         int odd = 0;
@@ -36,12 +36,12 @@ class DeltasTest {
     @Test
     void theMoreThereAreTheSmallerTheyAre() {
         for (double adds : new double[] {0, 1, 4096, 4097, 1e6, 1.2e6, 1e9}) {
-            int bits = new Deltas(adds, new Random(1)).bits();
+            int bits = new Deltas(adds, new Random(1)).bits;
             assertThat(adds * Math.pow(2, bits)).isLessThanOrEqualTo(Math.pow(2, 52));
         }
-        assertThat(new Deltas(4096, new Random(1)).bits()).isEqualTo(40);
-        assertThat(new Deltas(4097, new Random(1)).bits()).isEqualTo(39);
-        assertThat(new Deltas(1e30, new Random(1)).bits()).isEqualTo(20);
+        assertThat(new Deltas(4096, new Random(1)).bits).isEqualTo(40);
+        assertThat(new Deltas(4097, new Random(1)).bits).isEqualTo(39);
+        assertThat(new Deltas(1e30, new Random(1)).bits).isEqualTo(20);
     }
 
     @Test
