@@ -21,7 +21,7 @@ public interface Extension {
     }
 
     default void accept(Event.KeyedAdd add) {
-        throw new IllegalStateException("adds with keys need a Flusher with KeyedAdds");
+        throw new IllegalStateException("adds with keys need a Flusher with an Extension");
     }
 
     /** Starts a commit if one is due, and returns how many it started. Called once the node is ready. */

@@ -79,7 +79,7 @@ class AdmissionTest extends ProtocolTest {
     @Test
     void failsOnAnAddWithAKeyWithoutTheExtension() {
         claim();
-        assertThatIllegalStateException().isThrownBy(() -> addOnce(1, 5, "a")).withMessageContaining("KeyedAdds");
+        assertThatIllegalStateException().isThrownBy(() -> addOnce(1, 5, "a")).withMessageContaining("Extension");
     }
 
     /** Handlers are in the middle of their batches while the flusher decides on adds that nearly fill the range. */

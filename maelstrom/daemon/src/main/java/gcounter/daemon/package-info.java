@@ -41,7 +41,7 @@
  * <li>The operator writes the next generation of the store id ({@code StoreName}). {@code StoreChoice} goes there once
  *     no member serves the old store. A starting node takes the store that wins the {@code Vote}.
  * <li>{@code StoreLink} passes that store to {@code Flusher.useStore}, which fails the adds in flight. The node
- *     claims its slots again, each with the larger of the stored and the remembered total.
+ *     keeps its totals ({@code GroupCommit.inherit}), and claims each slot with the larger of that and the stored one.
  * <li>{@code Recovery} closes the store: {@code LoopHandler} refuses adds with keys, and {@code KeyGate} sends none. A
  *     node that starts now closes it too, because etcd's entry {@code keys-complete} names another store. For 5 s
  *     {@code Recovery} also holds back reads of the slots, to give the other nodes time to write theirs.

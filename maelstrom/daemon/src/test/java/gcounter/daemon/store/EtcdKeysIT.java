@@ -7,6 +7,7 @@ import gcounter.services.etcd.Asker;
 import gcounter.services.etcd.EtcdError;
 import gcounter.services.etcd.EtcdMembers;
 import gcounter.services.etcd.EtcdOptions;
+import gcounter.services.etcd.ModelComparison;
 import gcounter.services.kv.Backend;
 import gcounter.testkit.Await;
 import io.etcd.jetcd.api.KVGrpc;
@@ -100,6 +101,14 @@ class EtcdKeysIT {
     private static void assertKnown(JsonNode answer, String known) throws IOException {
         assertCode(answer, KNOWN);
         assertThat(answer.path("value")).isEqualTo(new ObjectMapper().readTree(known));
+    }
+
+    /** The daemon's transactions also compare the store id, and need the lease of the term. */
+    @Test
+    void theAnswersAreThoseOfTheStoreInMemory() throws Exception {
+        try (EtcdMembers members = new EtcdMembers(1, directory); EtcdStore store = store(members)) {
+            ModelComparison.check(asker, store);
+        }
     }
 
     @Test

@@ -2,7 +2,6 @@ package gcounter.services.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gcounter.services.kv.MemoryServices;
 import gcounter.testkit.Await;
 import gcounter.testkit.Thorough;
 import java.nio.file.Files;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -18,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The stores on real etcd members. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -40,54 +37,9 @@ class EtcdIT {
     @Test
     void theAnswersAreThoseOfTheStoreInMemory() throws Exception {
         try (EtcdMembers members = new EtcdMembers(1, directory); ScratchStore store = store(members, "a/")) {
-            MemoryServices model = new MemoryServices(new Random(1));
-            Random random = new Random(2);
-            for (int i = 0; i < 200; i++) {
-                String body = body(random);
-                for (String service : List.of("lin-kv", "seq-kv")) {
-                    JsonNode expected = asker.ask(model, service, "lin-kv", keyOf(service, body), 1);
-                    JsonNode answer = asker.ask(store, "n0", service, keyOf(service, body));
-                    assertThat(withoutText(answer)).as(body).isEqualTo(withoutText(expected));
-                }
-            }
+            ModelComparison.check(asker, store);
             assertThat(ScratchStore.problem(members.options("any"))).isNull();
         }
-    }
-
-    /** Only the order of fields in what people read may differ. */
-    private static JsonNode withoutText(JsonNode answer) {
-        return ((ObjectNode) answer).without("text");
-    }
-
-    /** In the model, both services' keys are in one store. */
-    private static String keyOf(String service, String body) {
-        return body.replace("KEY", service);
-    }
-
-    private static String body(Random random) {
-        String key = ",\"key\":[\"KEY\"," + random.nextInt(4) + "]";
-        return switch (random.nextInt(5)) {
-            case 0 -> "{\"type\":\"read\"" + key;
-            case 1 -> "{\"type\":\"write\"" + key + ",\"value\":" + value(random);
-            default -> "{\"type\":\"cas\"" + key + ",\"from\":" + value(random) + ",\"to\":" + value(random)
-                    + (random.nextBoolean() ? ",\"create_if_not_exists\":true" : "") + keys(random);
-        };
-    }
-
-    private static String keys(Random random) {
-        return switch (random.nextInt(3)) {
-            case 0 -> "";
-            case 1 -> ",\"keys\":{" + key(random) + "}";
-            default -> ",\"keys\":{\"new " + random.nextInt() + "\":1," + key(random) + "}";
-        };
-    }
-
-    private static String key(Random random) {
-        return "\"old " + random.nextInt(40) + "\":" + random.nextInt(5);
-    }
-
-    private static String value(Random random) {
-        return List.of("1", "{\"owner\":\"x\",\"total\":1}", "{\"total\": 1, \"owner\": \"x\"}").get(random.nextInt(3));
     }
 
     @Test

@@ -46,7 +46,7 @@ class EtcdWorkbenchIT {
         }
     }
 
-    /** On a slow machine the reason is a timeout. {@code EtcdStoreTest} asserts the usual one. */
+    /** On a slow machine the reason is a timeout. {@code ScratchStoreTest} asserts the usual one. */
     @Test
     void withoutEtcdThereIsNoTest() {
         assertThat(run("etcd=127.0.0.1:1")).isEqualTo(255);
