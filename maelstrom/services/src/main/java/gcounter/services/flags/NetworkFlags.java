@@ -68,8 +68,6 @@ public final class NetworkFlags {
         if (text.equals("memory")) {
             return null;
         }
-        List<URI> members = etcd("--kv", text);
-        return sound("--kv", () -> new EtcdOptions(members, "maelstrom-test/" + UUID.randomUUID() + "/",
-                Duration.ofSeconds(1)));
+        return new EtcdOptions(etcd("--kv", text), "maelstrom-test/" + UUID.randomUUID() + "/", Duration.ofSeconds(1));
     }
 }
