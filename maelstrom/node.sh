@@ -82,12 +82,27 @@ compiler=-XX:TieredStopAtLevel=1
 # Stdout is reserved for messages. Unlike -Xlog:disable, this keeps the logs that the user directs elsewhere.
 output="-Xlog:all=off:stdout -Xlog:jfr*=error:stderr -XX:+DisplayVMOutputToStderr"
 
+# Appends GCOUNTER_VARIANT_OPTS to $options, in place of a collector or a heap size that conflicts with it. An
+# experiment sets that variable for a wrapper of a launcher, because the wrapper may set COUNTER_JAVA_OPTS itself.
+append_variant() {
+    user_options=$GCOUNTER_VARIANT_OPTS kept=
+    set -f
+    for own in $options; do
+        case $own in
+            -XX:+Use*GC | -Xm[sx]* | -XX:*HeapSize=*) is_replaced "$own" && continue ;;
+        esac
+        kept="$kept $own"
+    done
+    set +f
+    options="$kept $GCOUNTER_VARIANT_OPTS"
+}
+
 # run_node USER-OPTIONS PROGRAM [ARGUMENT...]: runs $jar. PROGRAM is a main class with its fixed arguments.
-# An experiment sets GCOUNTER_VARIANT_OPTS for a wrapper of a launcher, which may set USER-OPTIONS itself.
 # shellcheck disable=SC2086 # the program is a list of words
 run_node() {
-    options="$1${GCOUNTER_VARIANT_OPTS:+ $GCOUNTER_VARIANT_OPTS}" program=$2 archive=
+    options=$1 program=$2 archive=
     shift 2
+    [ -z "${GCOUNTER_VARIANT_OPTS:-}" ] || append_variant
     check_sources
     # In a clone, the build leaves an archive beside the jar.
     case $jar in

@@ -49,16 +49,17 @@ class NodeCheckIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "COUNTER_JAVA_OPTS='-Xmx64m -Xss2m'", "COUNTER_JAVA_OPTS=${COUNTER_JAVA_OPTS:--Xss2m}",
-        "COUNTER_JAVA_OPTS=\"$COUNTER_JAVA_OPTS -Xss2m -Xmx64m\""})
+        "COUNTER_JAVA_OPTS=\"$COUNTER_JAVA_OPTS -Xss2m -Xmx64m\"",
+        "COUNTER_JAVA_OPTS='-Xss2m -XX:+UseG1GC -Xms1g'"})
     void optionsGetPastAWrapperAndLeaveItsOwn(String assignment) throws Exception {
         Path wrapper = Files.writeString(directory.resolve("wrapper"),
                 "#!/bin/sh\n" + assignment + " exec " + LAUNCHER + "\n");
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-        NodeJvm listing = new NodeJvm(null, "-Xmx512m -XX:+PrintCommandLineFlags -version");
+        NodeJvm listing = new NodeJvm(null, "-Xmx512m -XX:+UseParallelGC -XX:+PrintCommandLineFlags -version");
 
         String flags = Command.run(directory, listing.environment(wrapper), List.of(wrapper.toString()));
 
-        assertThat(flags).contains("-XX:MaxHeapSize=536870912");
+        assertThat(flags).contains("-XX:MaxHeapSize=536870912", "-XX:+UseParallelGC");
         assertThat(flags.contains("-XX:ThreadStackSize=2048")).isEqualTo(!assignment.isEmpty());
         assertThat(NodeCheck.uselessOptions(wrapper, new NodeJvm(null, "-XX:-DoEscapeAnalysis"), directory))
                 .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("DoEscapeAnalysis"));
