@@ -47,6 +47,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** A path, without the variable that it may begin with. */
     private static final Pattern NAME = Pattern.compile(
             "(?:\\$\\{?\\w+}?/)?((?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+)");
+    /** The last part of a path, if it has no extension. It counts if it is a program. */
+    private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
 
     /** @param program an existing file */
     public static ProgramFiles of(Path program) {
@@ -79,17 +81,24 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         List<Path> paths = directories(usual, names);
         List<Path> beside = directories(List.of(directory), Modules.words(code));
         List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
+        List<Path> quoted = beside.stream().filter(one -> isQuoted(one.getFileName(), code)).toList();
         List<Path> roots =
-                Stream.of(List.of(directory), paths, beside, inherited).flatMap(List::stream).distinct().toList();
+                Stream.of(List.of(directory), paths, quoted, inherited).flatMap(List::stream).distinct().toList();
 
         List<Path> named = new ArrayList<>(Modules.imported(script, code, roots));
         named.addAll(Modules.onClassPath(code, places));
         names.forEach(name -> find(places, name).ifPresent(named::add));
+        BARE_NAME.matcher(inputs).results()
+                .forEach(name -> find(roots, name.group()).filter(Files::isExecutable).ifPresent(named::add));
         for (Path file : named) {
             if (files.add(file)) {
                 addNamed(files, file, roots);
             }
         }
+    }
+
+    private static boolean isQuoted(Path name, String code) {
+        return code.contains("\"" + name + "\"") || code.contains("'" + name + "'");
     }
 
     private static Stream<String> spellings(String name) {

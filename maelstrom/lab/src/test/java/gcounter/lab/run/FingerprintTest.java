@@ -216,4 +216,23 @@ class FingerprintTest {
         }
         return jar;
     }
+
+    @ParameterizedTest
+    @CsvSource({"$(dirname \"$0\")/counter", "${0%/*}/counter", "$here/counter"})
+    void findsTheProgramBesideAWrapper(String path) throws IOException {
+        assertThat(write("counter", "first").toFile().setExecutable(true)).isTrue();
+        write("total", "first");
+        Path wrapper = write("pinned", "#!/bin/sh\nexec taskset -c 0 \"" + path + "\" --file \"$here/total\"");
+
+        assertThat(Fingerprint.NONE.with("", wrapper).hashes()).containsOnlyKeys("pinned", "counter");
+    }
+
+    @Test
+    void aBackupIsNoModuleBecauseAVariableHasItsName() throws IOException {
+        write("wire.py", "first");
+        write("old/wire.py", "first");
+        Path node = write("node.py", "import wire\nold = 0");
+
+        assertThat(Fingerprint.NONE.with("", node).hashes()).containsOnlyKeys("node.py", "wire.py");
+    }
 }
