@@ -18,6 +18,10 @@ public final class NodeCheck {
     /** A line of {@code -XX:+PrintFlagsFinal}: the flag's name, its value and its kind. */
     private static final Pattern FLAG = Pattern.compile("(?m)^ *\\w+ (\\w+) +:?= (\\S*) +\\{(.*?)}");
     private static final String WITH_C2 = "-XX:TieredStopAtLevel=4";
+    /** The listing goes to stdout, because a wrapper may send stderr to a log. */
+    private static final String LIST = " -XX:-DisplayVMOutputToStderr -XX:+PrintFlagsFinal -version";
+    private static final String NOT_PASSED_ON = " does not pass JVM options on: let it start a launcher of this release"
+            + " with its own environment, or give the launcher to --bin";
     /** The jar is {@code CLONE/MODULE/target/NAME}. */
     private static final String CLONE_OF_JAR = "../../..";
 
@@ -57,7 +61,9 @@ public final class NodeCheck {
             return Optional.empty(); // a JVM without the node would replace that cache with a useless one
         }
         try {
-            return unreadFlag(jvm.options(), listFlags(program, jvm, directory));
+            String listing = listFlags(program, jvm, directory);
+            boolean isLost = files.wrapsOurLauncher() && !FLAG.matcher(listing).find();
+            return isLost ? Optional.of(program + NOT_PASSED_ON) : unreadFlag(jvm.options(), listing);
         } catch (Command.Failed e) {
             boolean isTheirFault = !jvm.options().isEmpty() && starts(program, new NodeJvm(jvm.jdk(), ""), directory);
             String refusal = program.getFileName() + " can't start in " + directory + " with " + jvm.options() + ": "
@@ -77,7 +83,7 @@ public final class NodeCheck {
 
     private static String listFlags(Path program, NodeJvm jvm, Path directory)
             throws Command.Failed, InterruptedException {
-        NodeJvm listing = new NodeJvm(jvm.jdk(), jvm.options() + " -XX:+PrintFlagsFinal -version");
+        NodeJvm listing = new NodeJvm(jvm.jdk(), jvm.options() + LIST);
         Map<String, String> environment = listing.environment(program);
         environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
         return Command.run(directory, environment, List.of(program.toString()));

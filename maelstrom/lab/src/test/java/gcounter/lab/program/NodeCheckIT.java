@@ -66,6 +66,16 @@ class NodeCheckIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"2>/dev/null exec, false", "GCOUNTER_VARIANT_OPTS= exec, true"})
+    void refusesAWrapperThatLosesTheOptions(String start, boolean isRefused) throws Exception {
+        Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\n" + start + " " + LAUNCHER + "\n");
+        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+
+        assertThat(NodeCheck.uselessOptions(wrapper, new NodeJvm(null, "-Xint"), directory).isPresent())
+                .isEqualTo(isRefused);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, false", "1, true"})
     void findsAStaleJarBehindAWrapper(int checksumStatus, boolean isStale) throws Exception {
         Files.writeString(Files.createDirectories(directory.resolve(".mvn")).resolve("checksum"),
