@@ -182,7 +182,9 @@ class AlternatingForksIT {
         Await.value("a measured iteration", () -> Files.exists(directory.resolve("troubled")) || !bench.isAlive(),
                 found -> found);
         List<ProcessHandle> children = bench.descendants().toList();
-        assertThat(children).as("forks that wait").filteredOn(child -> state(child) == 'T').hasSize(2);
+        // A process stops only when it next gets a processor.
+        Await.value("two forks that wait", () -> children.stream().filter(child -> state(child) == 'T').count(),
+                stopped -> stopped == 2);
         assertThat(children).as("processes that a shell's exit would hang up")
                 .noneMatch(child -> session(child).equals(session(bench.toHandle())));
 
