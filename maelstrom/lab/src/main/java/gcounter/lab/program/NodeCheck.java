@@ -56,13 +56,13 @@ public final class NodeCheck {
             throws InterruptedException {
         boolean trainsACache = JvmOptions.have("AOTCacheOutput", JvmOptions.ofANode(jvm.options()));
         ProgramFiles files = ProgramFiles.of(program);
-        boolean isOurs = files.isOurLauncher() || (files.wrapsOurLauncher() && !jvm.options().isEmpty());
-        if (trainsACache || !isOurs) {
+        boolean isWrapper = !jvm.options().isEmpty() && files.wrapsOurLauncher();
+        if (trainsACache || !(isWrapper || files.isOurLauncher())) {
             return Optional.empty(); // a JVM without the node would replace that cache with a useless one
         }
         try {
             String listing = listFlags(program, jvm, directory);
-            boolean isLost = files.wrapsOurLauncher() && !FLAG.matcher(listing).find();
+            boolean isLost = isWrapper && !FLAG.matcher(listing).find();
             return isLost ? Optional.of(program + NOT_PASSED_ON) : unreadFlag(jvm.options(), listing);
         } catch (Command.Failed e) {
             boolean isTheirFault = !jvm.options().isEmpty() && starts(program, new NodeJvm(jvm.jdk(), ""), directory);

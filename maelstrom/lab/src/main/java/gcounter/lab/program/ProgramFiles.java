@@ -90,10 +90,21 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         names.forEach(name -> find(places, name).ifPresent(named::add));
         BARE_NAME.matcher(inputs).results()
                 .forEach(name -> find(roots, name.group()).filter(Files::isExecutable).ifPresent(named::add));
+        if (Files.isSymbolicLink(script)) { // its files are beside its target
+            named.add(directory.resolve(target(script)).normalize());
+        }
         for (Path file : named) {
             if (files.add(file)) {
                 addNamed(files, file, roots);
             }
+        }
+    }
+
+    private static Path target(Path link) {
+        try {
+            return Files.readSymbolicLink(link);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -228,6 +228,15 @@ class FingerprintTest {
     }
 
     @Test
+    void followsALinkToAProgram() throws IOException {
+        write("far/away/library.sh", "first");
+        Path launcher = write("far/away/launcher", "#!/bin/sh\n. \"$home/library.sh\"");
+        Path link = Files.createSymbolicLink(directory.resolve("mine"), launcher);
+
+        assertThat(Fingerprint.NONE.with("", link).hashes()).containsKey("far/away/library.sh");
+    }
+
+    @Test
     void aBackupIsNoModuleBecauseAVariableHasItsName() throws IOException {
         write("wire.py", "first");
         write("old/wire.py", "first");
