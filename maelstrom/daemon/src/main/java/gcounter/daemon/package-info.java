@@ -46,7 +46,7 @@
  *     node that starts now closes it too, because etcd's entry {@code keys-complete} names another store. For 5 s
  *     {@code Recovery} also holds back reads of the slots, to give the other nodes time to write theirs.
  * <li>After the life of a key, no attempt at a lost one can arrive. {@code Recovery} then writes the store's name into
- *     {@code keys-complete}, which opens it for all nodes. An operator who knows of no repeats may do that earlier.
+ *     {@code keys-complete}, which opens it for all nodes. An operator may do that earlier if no client still repeats.
  * </ol>
  */
 package gcounter.daemon;

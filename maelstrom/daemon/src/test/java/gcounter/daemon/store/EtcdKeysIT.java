@@ -42,7 +42,7 @@ class EtcdKeysIT {
     private Path directory;
 
     private final Asker asker = new Asker();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> logged = new ArrayList<>();
 
     private EtcdStore store(EtcdMembers members) {
         return store(members, asker, RETENTION);
@@ -51,7 +51,7 @@ class EtcdKeysIT {
     private EtcdStore store(EtcdMembers members, Asker to, Duration retention) {
         members.found("c/");
         EtcdOptions options = new EtcdOptions(members.uris(), "c/", Duration.ofMinutes(5));
-        EtcdStore store = new EtcdStore(options, retention, to.waker(), (kind, sentence) -> told.add(sentence));
+        EtcdStore store = new EtcdStore(options, retention, to.waker(), (kind, sentence) -> logged.add(sentence));
         store.tick();
         String noKey = cas("none", 0, 1, "\"none\":1");
         Await.value("a term and an open store", () -> to.ask(store, "n0", "seq-kv", noKey, 200), Objects::nonNull);
@@ -164,7 +164,7 @@ class EtcdKeysIT {
             members.ask(0, LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.newBuilder().setID(lease).build());
             String next = cas("n0", 1, 2, "\"b\":1");
             assertThat(asker.ask(store, "n0", "seq-kv", next, Await.DEADLINE_MILLIS,
-                    () -> !told.isEmpty())).as("not carried out").isNull();
+                    () -> !logged.isEmpty())).as("not carried out").isNull();
             assertDone(ask(store, next));
             assertDone(ask(store, cas("n0", 2, 3, "\"c\":1")));
         }
@@ -181,10 +181,10 @@ class EtcdKeysIT {
             ask(store, "{\"type\":\"write\",\"key\":1,\"value\":1");
             members.put("c/store-id", "another");
 
-            assertThat(asker.ask(store, "n0", "seq-kv", request, Await.DEADLINE_MILLIS, () -> !told.isEmpty()))
+            assertThat(asker.ask(store, "n0", "seq-kv", request, Await.DEADLINE_MILLIS, () -> !logged.isEmpty()))
                     .isNull();
 
-            assertThat(told).singleElement().asString().contains(EtcdError.NO_STORE_ID);
+            assertThat(logged).singleElement().asString().contains(EtcdError.NO_STORE_ID);
             members.put("c/store-id", store.name().id());
             assertThat(ask(store, "{\"type\":\"read\",\"key\":1").path("value").asInt()).isOne();
             assertThat(members.keys()).as("the id, keys-complete and the value").isEqualTo(3);

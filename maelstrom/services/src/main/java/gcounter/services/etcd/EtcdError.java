@@ -23,7 +23,7 @@ public record EtcdError(String text, boolean happened, Action then, String advic
     public static final Map<String, EtcdError> ALL = read();
 
     /** The text of the row after which a lease has to be replaced. */
-    static final String NO_LEASE = "requested lease not found";
+    static final String LEASE_NOT_FOUND = "requested lease not found";
     /** The text of the row for a transaction that has not found the store id. It is not a text of etcd's. */
     public static final String NO_STORE_ID = "the counter's store id is not there";
 

@@ -87,7 +87,7 @@ public final class EtcdService {
                     log.accept("etcd answer", "What etcd answered makes no sense: " + e.getMessage() + ".");
                 }
             } else {
-                if (EtcdError.of(result.status()).text().equals(EtcdError.NO_LEASE)) {
+                if (EtcdError.of(result.status()).text().equals(EtcdError.LEASE_NOT_FOUND)) {
                     gate.onExpired(leases);
                 }
                 failed(result, to);
