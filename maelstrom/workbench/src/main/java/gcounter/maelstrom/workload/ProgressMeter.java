@@ -27,6 +27,7 @@ public final class ProgressMeter {
     private volatile ProgressSnapshot latest = ProgressSnapshot.initial();
     private ProgressSnapshot.Pace pace = ProgressSnapshot.Pace.NONE;
     private long nextSnapshotAt;
+    private long origin;
     private Totals atWindowStart = new Totals(0, 0, 0, 0);
 
     /**
@@ -57,12 +58,17 @@ public final class ProgressMeter {
      * @param origin the time from which the history counts its times, on the clock of {@code now}
      */
     public ProgressSnapshot.Pace pace(History history, long origin, long now) {
+        if (origin != this.origin) { // the clients have begun, and the time before must not dilute their rate
+            this.origin = origin;
+            atWindowStart = new Totals(origin, 0, 0, 0);
+            pace = ProgressSnapshot.Pace.NONE;
+        }
         long elapsed = now - atWindowStart.time();
         if (elapsed >= WINDOW) {
             long okOperations = history.count(Outcome.OK);
             long okInWindow = okOperations - atWindowStart.okOperations();
             double rate = okInWindow * (double) TimeUnit.SECONDS.toNanos(1) / elapsed;
-            sample(history, origin);
+            sample(history);
             pace = new ProgressSnapshot.Pace(rate, latencyMillis(50), latencyMillis(99),
                     Collections.unmodifiableList(Arrays.asList(lags.clone())));
             atWindowStart = new Totals(now, okOperations, history.ended(), history.acknowledged());
@@ -71,7 +77,7 @@ public final class ProgressMeter {
     }
 
     /** Samples the latencies and the staleness of the operations that ended in the window. */
-    private void sample(History history, long origin) {
+    private void sample(History history) {
         latencies.reset();
         Arrays.fill(lags, null);
         int first = atWindowStart.endedOperations();

@@ -37,6 +37,16 @@ class ProgressMeterTest {
     }
 
     @Test
+    void theFirstWindowBeginsWithTheClients() {
+        assertThat(pace(SECOND).rate()).isZero();
+        long origin = SECOND + 300 * MILLI;
+        operations(100, 2, Outcome.OK);
+
+        assertThat(progress.pace(history, origin, origin + 200 * MILLI)).isEqualTo(ProgressSnapshot.Pace.NONE);
+        assertThat(progress.pace(history, origin, origin + 500 * MILLI).rate()).isEqualTo(200);
+    }
+
+    @Test
     void ofVeryManyOperationsItLooksAtSome() {
         operations(1_000_000, 3, Outcome.OK);
         assertThat(pace(SECOND).p50()).isCloseTo(3, within(0.05));
