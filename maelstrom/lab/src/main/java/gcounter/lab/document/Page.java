@@ -76,7 +76,11 @@ public final class Page {
      * @param state valid, invalid or unknown
      */
     public Page verdict(String state, String headline, String text) {
-        return add("<div class=\"verdict %s\"><strong>%s</strong><span>%s</span></div>\n", state, headline, text);
+        return add("%s", verdictBox(state, headline, text));
+    }
+
+    public static Html verdictBox(String state, String headline, String text) {
+        return Html.of("<div class=\"verdict %s\"><strong>%s</strong><span>%s</span></div>\n", state, headline, text);
     }
 
     /** Adds preformatted text, such as a command. */

@@ -15,6 +15,7 @@ import gcounter.lab.run.Provenance;
 import gcounter.lab.run.RunDirectory;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestProcess;
+import gcounter.maelstrom.store.TestDirectory;
 import gcounter.maelstrom.sweep.Grid;
 import gcounter.maelstrom.sweep.Point;
 import gcounter.maelstrom.sweep.SeriesFlags;
@@ -241,6 +242,7 @@ final class SweepCommand implements Callable<Integer> {
         sweep.readEarlierTests(isSameProgram);
         store.requireOwnReports();
         store.store(grid, budget);
+        console.line(TestDirectory.ANNOUNCEMENT + store.directory());
         String goOn = Launcher.WORKBENCH.command(typed().resuming(store));
         Interruption interruption = new Interruption(tests::close,
                 () -> console.line("Interrupted. To go on: " + goOn));
@@ -251,6 +253,9 @@ final class SweepCommand implements Callable<Integer> {
                 if (profile != null && !grid.profilesEachTest(profile)) {
                     sweep.explain(profile);
                 }
+            } catch (ExperimentException e) {
+                store.fail(e.getMessage());
+                throw e;
             } finally {
                 tests.close();
                 report = sweep.writeReport();

@@ -2,52 +2,27 @@ package gcounter.maelstrom.store;
 
 import gcounter.maelstrom.console.LiveFile;
 import gcounter.services.json.Json;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.commons.io.input.ReversedLinesFileReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** Reads a test's {@code live.jsonl}, as a whole or as it grows. One thread. */
+/** Reads the {@code live.jsonl} in a test's directory, which may be growing. A missing file has no lines. Stateless. */
 public final class LiveLog {
-    /** The most bytes that one call reads. */
-    private static final int LONGEST = 1 << 24;
     private static final long DEAD_MILLIS = 10_000;
+    /** The seconds over which a rate is measured. */
+    private static final double WINDOW = 0.5;
 
-    private final Path file;
-    private long position;
+    private LiveLog() {}
 
-    /** @param directory the test's directory */
-    public LiveLog(Path directory) {
-        file = directory.resolve(LiveFile.NAME);
-    }
-
-    /** The complete lines appended since the last call. Empty if there is no file. */
-    public List<String> next() throws IOException {
-        if (!Files.isRegularFile(file)) {
-            return List.of();
-        }
-        try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-            byte[] bytes = new byte[Math.clamp(in.length() - position, 0, LONGEST)];
-            in.seek(position);
-            in.readFully(bytes);
-            int whole = bytes.length;
-            while (whole > 0 && bytes[whole - 1] != '\n') {
-                whole--;
-            }
-            position += whole;
-            return new String(bytes, 0, whole, StandardCharsets.UTF_8).lines().toList();
-        }
-    }
-
-    /** Whether the test has ended or died, given the lines that were read last. */
-    public static boolean isOver(Path directory, List<String> lines) {
-        return !lines.isEmpty() && parse(lines.getLast()).has(LiveFile.END) || !isAlive(directory);
-    }
-
+    /** Whether the test has ended or died. */
     public static boolean isOver(Path directory) {
         return last(directory).has(LiveFile.END) || !isAlive(directory);
     }
@@ -72,31 +47,50 @@ public final class LiveLog {
         }
     }
 
-    /** All lines so far. Empty if the file can't be read. */
-    public static List<JsonNode> all(Path directory) {
-        try {
-            return new LiveLog(directory).next().stream().map(LiveLog::parse).toList();
+    /** The first line, which has the options, or a missing node. */
+    public static JsonNode head(Path directory) {
+        try (BufferedReader in = Files.newBufferedReader(directory.resolve(LiveFile.NAME))) {
+            return parse(in.lines().findFirst().orElse(""));
+        } catch (IOException | UncheckedIOException _) {
+            return Json.MAPPER.missingNode();
+        }
+    }
+
+    /** The last complete line so far, or a missing node. */
+    public static JsonNode last(Path directory) {
+        try (ReversedLinesFileReader backwards = ReversedLinesFileReader.builder()
+                .setPath(directory.resolve(LiveFile.NAME)).setCharset(StandardCharsets.UTF_8).get()) {
+            return backwards.readLines(2).stream().map(LiveLog::parse).filter(JsonNode::isObject).findFirst()
+                    .orElse(Json.MAPPER.missingNode());
         } catch (IOException _) {
+            return Json.MAPPER.missingNode();
+        }
+    }
+
+    /** The lines with the progress, from the first one that has a measured rate. */
+    public static List<JsonNode> samples(Path directory) {
+        try (Stream<String> lines = Files.lines(directory.resolve(LiveFile.NAME), StandardCharsets.UTF_8)) {
+            return lines.map(LiveLog::parse).filter(line -> line.has("seconds")).dropWhile(LiveLog::isEarly).toList();
+        } catch (IOException | UncheckedIOException _) {
             return List.of();
         }
     }
 
-    /** The last line so far, or a missing node. */
-    public static JsonNode last(Path directory) {
-        List<JsonNode> lines = all(directory);
-        return lines.isEmpty() ? Json.MAPPER.missingNode() : lines.getLast();
+    /** A line shows the window before its own, and a rate of 0 until the first one has ended. */
+    private static boolean isEarly(JsonNode line) {
+        double seconds = line.path("seconds").doubleValue(0);
+        return seconds < WINDOW || (seconds < 2 * WINDOW && line.path("rate").doubleValue(0) == 0);
     }
 
     /** The time series of a field while clients sent operations, as two rows: seconds and values. */
     public static double[][] figures(Path directory, String name) {
-        List<JsonNode> lines = all(directory).stream()
+        List<JsonNode> lines = samples(directory).stream()
                 .filter(line -> line.path("phase").asString("-").isEmpty() && line.path(name).isNumber()).toList();
-        return new double[][] {lines.stream().mapToDouble(line -> line.path("seconds").doubleValue(0)).toArray(),
-            lines.stream().mapToDouble(line -> line.path(name).doubleValue(Double.NaN)).toArray()};
+        return new double[][] {column(lines, "/seconds"), column(lines, "/" + name)};
     }
 
-    /** The latest progress line of a running test. */
-    public static String progress(Path directory) {
-        return last(directory).path("text").asString("starting");
+    /** Returns the number at a JSON pointer in each line, or NaN. */
+    public static double[] column(List<JsonNode> lines, String pointer) {
+        return lines.stream().mapToDouble(line -> line.at(pointer).doubleValue(Double.NaN)).toArray();
     }
 }

@@ -83,9 +83,8 @@ public record StoredResults(TestResults results, String reason, Map<String, Stri
 
     /** Reads the options of a test that has no results, from the first line of its {@code live.jsonl}. */
     public static StoredResults ofUnfinished(Path directory) {
-        List<JsonNode> lines = LiveLog.all(directory);
         try {
-            return !lines.isEmpty() && lines.getFirst() instanceof ObjectNode head ? of(head, LiveFile.NAME) : NONE;
+            return LiveLog.head(directory) instanceof ObjectNode head ? of(head, LiveFile.NAME) : NONE;
         } catch (NotATestException _) {
             return NONE;
         }

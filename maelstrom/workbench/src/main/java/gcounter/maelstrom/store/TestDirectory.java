@@ -15,6 +15,9 @@ import java.util.Locale;
 
 /** The directory of one test, {@code store/<workload>/<time>/}, and the {@code latest} links to it. */
 public final class TestDirectory {
+    /** Begins the line in which a test or a sweep names its directory, so that others can follow it. */
+    public static final String ANNOUNCEMENT = "The results go to ";
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
 

@@ -48,7 +48,7 @@ record Column(String name, String heading, String css, Function<Row, Object> cel
     }
 
     private static Html link(Row row) {
-        return Html.of("<a href=\"/test/%s\">%s</a>", Html.link(row.entry.path()), row.entry.time());
+        return Html.of("<a href=\"%s\">%s</a>", row.entry.link(), row.entry.time());
     }
 
     /** The verdict and the first sentence of the remark. The test's page has the rest. */

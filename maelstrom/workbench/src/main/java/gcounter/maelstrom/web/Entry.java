@@ -1,6 +1,8 @@
 package gcounter.maelstrom.web;
 
 import com.google.common.collect.Maps;
+import gcounter.lab.document.Page;
+import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.fault.FaultKind;
 import gcounter.maelstrom.console.LiveFile;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param path     its directory relative to the store, with slashes
  * @param time     when it began, or its directory's name if that is not a time
- * @param remark   why it has no results, or an empty string
+ * @param remark   why it is not valid or has no verdict, or an empty string
  * @param node     the node's program and its arguments
  * @param options  its options, by name
  * @param figures  every figure; NaN if the test did not measure it
@@ -36,7 +38,9 @@ record Entry(String path, String time, State state, String remark, String node, 
         VALID(Verdict.VALID.remark()),
         INVALID(Verdict.INVALID.remark()),
         UNKNOWN(Verdict.UNKNOWN.remark()),
-        /** The test was interrupted or could not run. */
+        /** It could not run to its end, and the reason is known. */
+        FAILED("failed"),
+        /** It was interrupted. */
         NO_RESULTS("no results"),
         /** The results can't be read. */
         DAMAGED("damaged");
@@ -59,13 +63,18 @@ record Entry(String path, String time, State state, String remark, String node, 
         String css() {
             return name().toLowerCase(Locale.ROOT);
         }
+
+        /** The box in which every page shows how a test, a sweep or a command stands, and why. */
+        Html banner(String reason) {
+            return Page.verdictBox(css(), label, reason.strip());
+        }
     }
 
     /** @param file the results of a test that has ended */
     static Entry ended(String path, Path file) {
         try {
             StoredResults stored = StoredResults.read(file, file.getFileName().toString());
-            return of(path, State.of(stored.results().valid()), "", stored);
+            return of(path, State.of(stored.results().valid()), stored.reason(), stored);
         } catch (NotATestException e) {
             return of(path, State.DAMAGED, e.getMessage(), StoredResults.NONE);
         } catch (RuntimeException e) { // whatever one file holds, the other tests have to be listed
@@ -80,7 +89,8 @@ record Entry(String path, String time, State state, String remark, String node, 
             return of(path, State.RUNNING, "", options);
         }
         String reason = LiveLog.last(directory).path(LiveFile.END).asString("");
-        return of(path, State.NO_RESULTS, reason.isEmpty() ? "it was interrupted" : reason, options);
+        return reason.isEmpty() ? of(path, State.NO_RESULTS, "it was interrupted", options)
+                : of(path, State.FAILED, reason, options);
     }
 
     private static Entry of(String path, State state, String remark, StoredResults stored) {
@@ -97,6 +107,14 @@ record Entry(String path, String time, State state, String remark, String node, 
         Stream.of(FaultKind.LOSS, FaultKind.DUPLICATE).map(FaultKind::toString)
                 .filter(fault -> !options.getOrDefault("nemesis", "").contains(fault)).forEach(inEffect::remove);
         return inEffect;
+    }
+
+    Html banner() {
+        return state.banner(remark);
+    }
+
+    String link() {
+        return "/test/" + Html.link(path);
     }
 
     double figure(ResultFigure figure) {

@@ -2,15 +2,14 @@ package gcounter.maelstrom.web;
 
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
-import gcounter.maelstrom.store.LiveLog;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders the filtered, sorted list of tests for one request. Running tests come first. */
 final class ListView {
@@ -57,23 +56,11 @@ final class ListView {
     }
 
     private List<Html> cards() {
-        List<Html> cards = all.stream().filter(entry -> entry.state() == Entry.State.RUNNING)
-                .map(entry -> card(entry, "running")).collect(Collectors.toList());
-        for (Path sweep : TestIndex.directories(store.root().resolve(TestIndex.SWEEPS))) {
-            Entry entry = store.running(sweep);
-            if (entry != null) {
-                cards.add(card(entry, "sweep " + sweep.getFileName()));
-            }
-        }
-        return cards;
-    }
-
-    private Html card(Entry entry, String what) {
-        return Html.of("""
-                <a class="card" data-key="%s" href="/test/%s"><strong>%s</strong><span>%s</span>%s\
-                <span class="quiet">%s</span></a>
-                """, entry.path(), Html.link(entry.path()), what, entry.node(), Sparkline.of(store.rates(entry)),
-                LiveLog.progress(store.root().resolve(entry.path())));
+        Stream<Html> ofTests = all.stream().filter(entry -> entry.state() == Entry.State.RUNNING)
+                .map(entry -> store.card(entry, "running"));
+        Stream<Html> ofSweeps = TestIndex.directories(store.root().resolve(TestIndex.SWEEPS)).stream()
+                .map(sweep -> new SweepView(store, sweep).card());
+        return Stream.concat(ofTests, ofSweeps).toList();
     }
 
     private Html heading(Column column) {

@@ -3,6 +3,7 @@ package gcounter.maelstrom.web;
 import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TestDirectory;
+import gcounter.maelstrom.sweep.SweepDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,18 +33,17 @@ record OtherRuns(TestIndex store) {
     }
 
     private Html sweep(Path sweep) {
-        long done = TestIndex.directories(sweep).stream().filter(point -> Files.exists(point.resolve("results.json")))
-                .count();
-        JsonNode grid = read(sweep.resolve("grid.json"));
-        return row(sweep, new SweepRow(grid, read(sweep.resolve("sweep.json")), done).cells());
+        return row(sweep, new SweepView(store, sweep).cells());
     }
 
     private Html benchmark(Path run) {
-        return row(run, List.of(read(run.resolve("results.environment.json")).path("command").asString("")));
+        JsonNode environment = LiveLog.parse(StoreFiles.text(run.resolve("results.environment.json")));
+        return row(run, List.of(environment.path("command").asString("")));
     }
 
     private Html row(Path directory, List<?> cells) {
-        boolean report = Files.exists(directory.resolve("report.html"));
+        boolean report = Files.exists(directory.resolve("report.html"))
+                && Files.notExists(directory.resolve(SweepDirectory.FAILURE)); // its page says why
         return Html.of("<tr><td class=\"time\">%s</td><td><a href=\"/store/%s/%s\">%s</a></td>%s</tr>\n",
                 TestDirectory.time(written(directory)), Html.link(store.path(directory)), report ? "report.html" : "",
                 directory.getFileName(), cells.stream().map(cell -> Html.of("<td>%s</td>", cell)).toList());
@@ -55,14 +55,6 @@ record OtherRuns(TestIndex store) {
             return Files.getLastModifiedTime(directory).toInstant();
         } catch (IOException _) {
             return Instant.EPOCH;
-        }
-    }
-
-    private static JsonNode read(Path file) {
-        try {
-            return LiveLog.parse(Files.readString(file));
-        } catch (IOException _) {
-            return LiveLog.parse("");
         }
     }
 }

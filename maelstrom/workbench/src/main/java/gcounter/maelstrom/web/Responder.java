@@ -59,6 +59,16 @@ final class Responder {
         return exchange.getRequestMethod().equals("HEAD");
     }
 
+    /** Marks the part of a page that {@code web.js} keeps up to date. */
+    static Html followed(Html part) {
+        return Html.of("<div id=\"changing\" data-follow>\n%s</div>\n", part);
+    }
+
+    /** Marks the same part when it has its final state. */
+    static Html settled(Html part) {
+        return Html.of("<div id=\"changing\">\n%s</div>\n", part);
+    }
+
     void page(String title, Html main) throws IOException {
         page(200, title, main);
     }
@@ -68,17 +78,14 @@ final class Responder {
         page(status, "Sorry", Html.of("<h1>%s</h1>\n", sentence));
     }
 
+    /** Sends 304 if the browser's copy is current. */
     private void page(int status, String title, Html main) throws IOException {
         Html header = Html.of("""
                 <header><a href="/">Tests</a>%s<button id="theme" type="button" hidden>light or dark</button></header>
+                <p id="lost" role="status" hidden>This page has lost the server, so it may be out of date.</p>
                 """, runs ? new Html("<a href=\"/run\">Start a test</a>") : "");
         Html page = Page.frame(title + " – maelstrom", HEAD, header, main, Html.NONE);
-        send(status, HTML, page.text().getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Sends a part of a page, or 304 if the browser's copy is current. */
-    void fragment(Html html) throws IOException {
-        byte[] bytes = html.text().getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = page.text().getBytes(StandardCharsets.UTF_8);
         CRC32C sum = new CRC32C();
         sum.update(bytes);
         String tag = "\"" + Long.toHexString(sum.getValue()) + "-" + bytes.length + "\"";
@@ -86,7 +93,7 @@ final class Responder {
         if (tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))) {
             exchange.sendResponseHeaders(304, -1);
         } else {
-            send(200, HTML, bytes);
+            send(status, HTML, bytes);
         }
     }
 

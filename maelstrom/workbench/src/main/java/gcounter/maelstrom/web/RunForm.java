@@ -3,6 +3,7 @@ package gcounter.maelstrom.web;
 import gcounter.lab.document.text.Html;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -14,6 +15,9 @@ import picocli.CommandLine.Model.OptionSpec;
  * @param flags   the flags to offer
  */
 public record RunForm(CommandSpec command, List<String> flags) {
+    /** The field that is random in each copy of the form. */
+    static final String ID = "form";
+
     private static final String ARGUMENTS = "--";
 
     boolean hasSent(Query form) {
@@ -29,10 +33,10 @@ public record RunForm(CommandSpec command, List<String> flags) {
         return Html.of("""
                 <form class="run" method="post" action="/run"><h2>%1$s</h2><p>%2$s</p>
                 <input type="hidden" name="token" value="%3$s"><input type="hidden" name="command" value="%1$s">
-                %4$s%5$s<button>Start %1$s</button></form>
+                <input type="hidden" name="%6$s" value="%7$s">%4$s%5$s<button>Start %1$s</button></form>
                 """, command.name(), String.join(" ", command.usageMessage().description()).strip(), token,
                 flags.stream().map(flag -> field(flag, command.findOption(flag), rejected)).toList(),
-                field(ARGUMENTS, arguments, rejected));
+                field(ARGUMENTS, arguments, rejected), ID, UUID.randomUUID());
     }
 
     private Html field(String flag, ArgSpec argument, Query rejected) {

@@ -1,14 +1,26 @@
 package gcounter.maelstrom.web;
 
+import com.google.common.primitives.Longs;
 import gcounter.lab.document.text.Html;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
 /** Renders the page that starts and cancels commands, and handles its forms. For any thread. */
 public final class RunPage implements AutoCloseable {
+    static final String TITLE = "Start a test";
+
+    private static final String QUEUE_IS_FULL =
+            "One command is running and another is waiting. Try again later, or cancel one.";
+    private static final int MOST_OUTPUT = 4000;
+
     private final List<RunForm> forms;
     private final Function<List<String>, String> complaints;
     private final RunQueue runs;
@@ -26,25 +38,48 @@ public final class RunPage implements AutoCloseable {
     }
 
     /**
+     * @param query     its {@code run} is the last one to show, so that a tab never offers to cancel a later one
      * @param complaint why the last form was rejected, or an empty string
      * @param rejected  the fields of that form
      */
-    Html page(String complaint, Query rejected) {
-        List<String> commands = runs.commands();
-        return Html.of("<h1>Start a test</h1>\n%s%s%s%s%s%s",
-                part("<p class=\"state invalid\" role=\"alert\"><strong>%s</strong></p>\n", complaint),
-                part("<p>Running: <code>%s</code></p>\n", commands.isEmpty() ? "" : commands.get(0)),
-                part("<p>Waiting: <code>%s</code></p>\n", commands.size() < 2 ? "" : commands.get(1)),
-                part("""
-                        <form method="post" action="/cancel"><input type="hidden" name="token" value="%s">\
-                        <button id="cancel">Cancel</button></form>
-                        """, commands.isEmpty() ? "" : token),
-                part("<h2>The last command</h2><pre>%s</pre>\n", runs.last()),
+    Html page(TestIndex store, Query query, String complaint, Query rejected) {
+        long last = Objects.requireNonNullElse(Longs.tryParse(query.get("run")), Long.MAX_VALUE);
+        List<Run> known = runs.runs().stream().filter(run -> run.number <= last).toList();
+        Optional<Run> ended = known.reversed().stream().filter(Run::hasEnded).findFirst();
+        List<Html> shown = known.stream().filter(run -> !run.hasEnded() || ended.equals(Optional.of(run)))
+                .map(run -> Html.of("<section data-key=\"%s\">%s</section>\n", run.number, show(store, run))).toList();
+        Html alert = complaint.isEmpty() ? Html.NONE
+                : Html.of("<p class=\"state invalid\" role=\"alert\"><strong>%s</strong></p>\n", complaint);
+        return Html.of("<h1>%s</h1>\n%s%s%s", TITLE, alert, Responder.followed(Html.of("%s", shown)),
                 forms.stream().map(form -> form.html(token, rejected)).toList());
     }
 
-    private static Html part(String template, String text) {
-        return text.isEmpty() ? Html.NONE : Html.of(template, text);
+    private Html show(TestIndex store, Run run) {
+        Optional<Path> results = run.results().map(runs.directory()::resolve).filter(Files::isDirectory);
+        if (run.hasEnded()) {
+            String output = run.output();
+            Html outcome = results.map(directory -> outcome(store, directory))
+                    .orElseGet(() -> Entry.State.FAILED.banner(output.lines().reduce("", (_, line) -> line)));
+            return Html.of("<p>Ended: <code>%s</code></p>\n%s<pre>%s</pre>\n",
+                    run.command(), outcome, output.substring(Math.max(0, output.length() - MOST_OUTPUT)));
+        }
+        return Html.of("""
+                <form class="running" method="post" action="/cancel"><p>%s: <code>%s</code>
+                <input type="hidden" name="token" value="%s"><button name="run" value="%s">Cancel</button></p></form>
+                %s""", run.hasStarted() ? "Running" : "Waiting", run.command(), token, run.number,
+                results.map(directory -> progress(store, directory)).orElse(Html.NONE));
+    }
+
+    private static Html progress(TestIndex store, Path directory) {
+        return SweepView.isSweep(directory) ? new SweepView(store, directory).card()
+                : store.card(store.entry(directory), "test");
+    }
+
+    private static Html outcome(TestIndex store, Path directory) {
+        Html banner = SweepView.isSweep(directory) ? new SweepView(store, directory).banner()
+                : store.entry(directory).banner();
+        return Html.of("%s<p><a href=\"/store/%s/\">Open the result</a></p>\n", banner,
+                Html.link(store.path(directory)));
     }
 
     /** Whether the form carries this server's token. */
@@ -53,21 +88,25 @@ public final class RunPage implements AutoCloseable {
                 token.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Starts a form's command. Returns an error message, or an empty string. */
-    String start(Query form) {
-        for (RunForm one : forms) {
-            if (one.hasSent(form)) {
-                List<String> arguments = one.arguments(form);
-                String complaint = complaints.apply(arguments);
-                return !complaint.isEmpty() ? complaint : runs.start(arguments) ? ""
-                        : "One command is running and another is waiting. Try again later, or cancel them.";
-            }
+    /** Starts a form's command, and leads to the page that follows it. */
+    void start(TestIndex store, Query form, Responder responder) throws IOException {
+        Optional<List<String>> arguments = forms.stream().filter(one -> one.hasSent(form)).findFirst()
+                .map(one -> one.arguments(form));
+        String complaint = arguments.map(complaints)
+                .orElse("There is no command '" + form.get("command") + "' to be started.");
+        Optional<Run> run = complaint.isEmpty() ? runs.start(form.get(RunForm.ID), arguments.get()) : Optional.empty();
+        if (run.isPresent()) {
+            responder.redirect("/run?run=" + run.get().number);
+        } else {
+            responder.page(TITLE, page(store, Query.of(null), complaint.isEmpty() ? QUEUE_IS_FULL : complaint, form));
         }
-        return "There is no command '" + form.get("command") + "' to be started.";
     }
 
-    void cancel() {
-        runs.cancel();
+    /** Cancels the run that a form names, unless that has ended, and leads back to it. */
+    void cancel(Query form, Responder responder) throws IOException {
+        String number = form.get("run");
+        runs.runs().stream().filter(run -> Long.toString(run.number).equals(number)).forEach(Run::cancel);
+        responder.redirect("/run?run=" + Html.link(number));
     }
 
     @Override

@@ -1,102 +1,65 @@
 package gcounter.maelstrom.web;
 
-import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.run.TestProcess;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/**
- * The queue of commands started from the page: one runs, and one more may wait. Each runs in its own process, which
- * ends with the server. For any thread.
- */
+/** The commands that were started from the page: one runs, and one more may wait. They end with the server. */
 public final class RunQueue implements AutoCloseable {
     private static final int MOST = 2;
-    private static final int MOST_OUTPUT = 4000;
 
     private final Path directory;
-    private final Path output;
+    private final Path log;
     private final Supplier<TestProcess> processes;
     private final ExecutorService executor = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("started from the page").daemon().factory());
-    private final List<Run> runs = new ArrayList<>();
-    private String last = "";
+    private final List<Run> runs = new CopyOnWriteArrayList<>();
+    /** Starts at the time, so that a page of an earlier server names no run of this one. */
+    private long lastNumber = System.currentTimeMillis();
 
     /**
      * @param directory the commands' working directory, which contains the store
-     * @param output    the file for their output
+     * @param log       the file for their output
      * @param processes creates the process for a command
      */
-    public RunQueue(Path directory, Path output, Supplier<TestProcess> processes) {
+    public RunQueue(Path directory, Path log, Supplier<TestProcess> processes) {
         this.directory = directory;
-        this.output = output;
+        this.log = log;
         this.processes = processes;
     }
 
-    private record Run(List<String> arguments, TestProcess process) {
-        String command() {
-            return Secrets.maskPassword(String.join(" ", arguments));
+    Path directory() {
+        return directory;
+    }
+
+    /** All runs, the oldest first. */
+    List<Run> runs() {
+        return runs;
+    }
+
+    /** Queues a command, unless the queue is full. A form that is sent twice, as by a double click, gets one run. */
+    synchronized Optional<Run> start(String form, List<String> arguments) {
+        List<Run> open = runs.stream().filter(run -> !run.hasEnded()).toList();
+        Optional<Run> same = open.stream().filter(run -> run.form.equals(form) && run.arguments.equals(arguments))
+                .findFirst();
+        if (same.isPresent() || open.size() == MOST) {
+            return same;
         }
-    }
-
-    /** The running command, followed by the waiting one. */
-    synchronized List<String> commands() {
-        return runs.stream().map(Run::command).toList();
-    }
-
-    /** The output of the last finished command, or an empty string. */
-    synchronized String last() {
-        return last;
-    }
-
-    /** Queues a command. Returns false if the queue is full. */
-    synchronized boolean start(List<String> arguments) {
-        if (runs.size() == MOST) {
-            return false;
-        }
-        Run run = new Run(arguments, processes.get());
+        Run run = new Run(++lastNumber, form, arguments, processes.get(), log);
         runs.add(run);
-        executor.execute(() -> {
-            String ended = run.command() + carryOut(run);
-            synchronized (this) {
-                runs.remove(run);
-                last = ended;
-            }
-        });
-        return true;
+        executor.execute(() -> run.carryOut(directory));
+        return Optional.of(run);
     }
 
-    private String carryOut(Run run) {
-        try {
-            Files.createDirectories(output.getParent());
-            int status = run.process.run(run.arguments, directory, output);
-            String text = Files.readString(output);
-            return "\nended with exit status " + status + ":\n\n"
-                    + text.substring(Math.max(0, text.length() - MOST_OUTPUT));
-        } catch (InterruptedException _) {
-            return "\nwas cancelled.";
-        } catch (IOException e) {
-            return "\ncould not be started: " + e.getMessage();
-        }
-    }
-
-    /** Cancels both commands. The waiting one goes first, so that it never starts. */
-    void cancel() {
-        List<Run> all;
-        synchronized (this) {
-            all = List.copyOf(runs);
-        }
-        all.reversed().forEach(run -> run.process.close());
-    }
-
+    /** Cancels the waiting command first, so that it never starts. */
     @Override
     public void close() {
         executor.shutdown();
-        cancel();
+        runs.reversed().forEach(Run::cancel);
     }
 }

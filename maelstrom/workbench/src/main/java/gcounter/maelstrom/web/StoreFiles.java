@@ -3,6 +3,7 @@ package gcounter.maelstrom.web;
 import gcounter.lab.document.text.Html;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -40,6 +41,15 @@ record StoreFiles(Path root) {
     static String type(Path file) {
         String name = file.getFileName().toString();
         return TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), TEXT);
+    }
+
+    /** Returns a file's text, or an empty one if it can't be read. */
+    static String text(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        } catch (IOException _) {
+            return "";
+        }
     }
 
     /** A directory as a page of links. */

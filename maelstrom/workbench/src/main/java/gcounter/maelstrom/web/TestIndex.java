@@ -1,5 +1,6 @@
 package gcounter.maelstrom.web;
 
+import gcounter.lab.document.text.Html;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.StoredResults;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,19 +66,9 @@ final class TestIndex {
         return now.entry;
     }
 
-    /** A sweep's running test, or null. */
-    Entry running(Path sweep) {
-        for (Path point : directories(sweep)) {
-            List<Path> tests = Files.exists(point.resolve("results.json")) ? List.of()
-                    : directories(point.resolve("store/g-counter"));
-            if (!tests.isEmpty()) {
-                Entry last = entry(tests.getLast());
-                if (last.state() == Entry.State.RUNNING) {
-                    return last;
-                }
-            }
-        }
-        return null;
+    /** The latest attempt at a test of a sweep, given the directory that the sweep has made for it. */
+    Optional<Entry> attempt(Path point) {
+        return directories(point.resolve("store/g-counter")).reversed().stream().findFirst().map(this::entry);
     }
 
     private Known look(Map<Path, Known> before, Path directory) {
@@ -87,7 +79,8 @@ final class TestIndex {
             return last != null && written.equals(last.written) ? last
                     : new Known(written, directory, Entry.ended(path(directory), results), null);
         }
-        return last != null && last.entry.state() == Entry.State.NO_RESULTS && !LiveLog.isAlive(directory) ? last
+        boolean wasOver = last != null && last.written == null && last.entry.state() != Entry.State.RUNNING;
+        return wasOver && !LiveLog.isAlive(directory) ? last
                 : new Known(null, directory, Entry.unfinished(path(directory), directory), null);
     }
 
@@ -110,6 +103,15 @@ final class TestIndex {
             known.put(one.directory, new Known(one.written, one.directory, one.entry, rates));
         }
         return rates;
+    }
+
+    /** A link to a running test, with its progress. */
+    Html card(Entry entry, String what) {
+        String progress = LiveLog.last(root.resolve(entry.path())).path("text").asString("starting");
+        return Html.of("""
+                <a class="card running" data-key="%s" href="%s"><strong>%s</strong><span>%s</span>%s\
+                <span class="quiet">%s</span></a>
+                """, entry.path(), entry.link(), what, entry.node(), Sparkline.of(rates(entry)), progress);
     }
 
     /** A directory's path relative to the store, for links. */

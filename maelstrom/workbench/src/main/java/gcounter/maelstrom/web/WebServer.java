@@ -16,21 +16,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** The HTTP server of {@code maelstrom serve}, which routes requests to the pages. Each request has its own thread. */
 public final class WebServer implements AutoCloseable {
     private static final int BACKLOG = 64;
     private static final int LONGEST_FORM = 1 << 16;
-    private static final int MOST_STREAMS = 64;
 
     private final TestIndex store;
     private final StoreFiles files;
     private final RunPage runPage;
     private final HttpServer server;
     private final HostCheck hosts;
-    private final Semaphore streams = new Semaphore(MOST_STREAMS);
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("web").daemon().factory());
 
@@ -82,12 +79,10 @@ public final class WebServer implements AutoCloseable {
             } else {
                 responder.failure(405, "This server accepts only GET and HEAD requests.");
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 
-    private void get(HttpExchange exchange, Responder responder) throws IOException, InterruptedException {
+    private void get(HttpExchange exchange, Responder responder) throws IOException {
         String path = exchange.getRequestURI().getPath();
         String[] parts = path.substring(1).split("/", 2);
         String rest = parts.length < 2 ? "" : parts[1];
@@ -100,21 +95,16 @@ public final class WebServer implements AutoCloseable {
         }
         switch (parts[0]) {
             case "" -> responder.page("Tests", list(query));
-            case "list" -> responder.fragment(listing(query));
             case "compare" -> compare(query, responder);
             case "assets" -> responder.asset(rest);
             case "store" -> file(rest, path, responder);
-            case "test", "main", "stream" -> test(exchange, parts[0], files.find(rest), responder);
-            case "run" -> run(responder);
+            case "test" -> test(files.find(rest), responder);
+            case "run" -> run(query, responder);
             case "running" -> responder.redirect(store.entries().stream()
                     .filter(one -> one.state() == Entry.State.RUNNING).findFirst()
-                    .map(one -> "/test/" + Html.link(one.path())).orElse("/"));
+                    .map(Entry::link).orElse("/"));
             default -> responder.failure(404, "There is no page '" + path + "'.");
         }
-    }
-
-    private Html listing(Query query) {
-        return Html.of("%s%s", new ListView(store, query).html(), new OtherRuns(store).html());
     }
 
     private Html list(Query query) {
@@ -127,11 +117,10 @@ public final class WebServer implements AutoCloseable {
                 <label>Verdict <select name="state"><option value="">any</option>%s</select></label>
                 <button>Show</button></form>
                 <form id="compare" action="/compare"></form>
-                <div id="list">
-                %s</div>
-                <p class="compare"><button form="compare">Compare the two selected tests</button>
+                %s<p class="compare"><button form="compare">Compare the two selected tests</button>
                 <button form="compare" type="reset">Clear the selection</button></p>
-                """, query.get("q"), states, listing(query));
+                """, query.get("q"), states,
+                Responder.followed(Html.of("%s%s", new ListView(store, query).html(), new OtherRuns(store).html())));
     }
 
     /** The older test is A, whatever the order of the list. A test's directory is named after its time. */
@@ -158,6 +147,10 @@ public final class WebServer implements AutoCloseable {
             responder.failure(404, "There is nothing at '" + path + "'.");
         } else if (isTest(found)) { // it has its own page
             responder.redirect(files.test(found.toRealPath()));
+        } else if (SweepView.isSweep(found)) {
+            responder.page("Sweep " + found.getFileName(), Responder.followed(new SweepView(store, found).page(files)));
+        } else if (store.attempt(found).isPresent()) { // a test of a sweep
+            responder.redirect(store.attempt(found).orElseThrow().link());
         } else if (Files.isDirectory(found)) {
             responder.page(rest, files.listing(found));
         } else {
@@ -170,44 +163,20 @@ public final class WebServer implements AutoCloseable {
         return Stream.of(LiveFile.NAME, JepsenLog.NAME).map(directory::resolve).anyMatch(Files::exists);
     }
 
-    private void test(HttpExchange exchange, String what, Path directory, Responder responder)
-            throws IOException, InterruptedException {
+    private void test(Path directory, Responder responder) throws IOException {
         if (directory == null || !Files.isDirectory(directory)) {
             responder.failure(404, "There is no such test, or not any more.");
-        } else if (what.equals("stream")) {
-            stream(exchange, directory, responder);
-        } else {
-            TestPage page = new TestPage(store, files, directory);
-            if (what.equals("test")) {
-                responder.page(page.title(), page.html());
-            } else {
-                responder.fragment(page.html());
-            }
-        }
-    }
-
-    /** Streams a test's progress. The number of streams is limited, because each occupies a thread. */
-    private void stream(HttpExchange exchange, Path directory, Responder responder)
-            throws IOException, InterruptedException {
-        if (responder.isHead()) {
-            responder.failure(405, "A stream has no end, so only GET reads it.");
-            return;
-        } else if (!streams.tryAcquire()) {
-            responder.failure(503, MOST_STREAMS + " pages are already following running tests: close one of them.");
             return;
         }
-        try {
-            EventStream.answer(exchange, directory);
-        } finally {
-            streams.release();
-        }
+        TestPage page = new TestPage(store, files, directory);
+        responder.page(page.title(), page.html());
     }
 
-    private void run(Responder responder) throws IOException {
+    private void run(Query query, Responder responder) throws IOException {
         if (runPage == null) {
             responder.failure(404, "To start tests from this page, run maelstrom serve --allow-runs.");
         } else {
-            responder.page("Start a test", runPage.page("", Query.of(null)));
+            responder.page(RunPage.TITLE, runPage.page(store, query, "", Query.of(null)));
         }
     }
 
@@ -217,15 +186,9 @@ public final class WebServer implements AutoCloseable {
         if (!runPage.hasToken(form)) {
             responder.failure(403, "This form has expired or comes from another site. Reload the page.");
         } else if (path.equals("/cancel")) {
-            runPage.cancel();
-            responder.redirect("/run");
+            runPage.cancel(form, responder);
         } else {
-            String complaint = runPage.start(form);
-            if (complaint.isEmpty()) {
-                responder.redirect("/run");
-            } else {
-                responder.page("Start a test", runPage.page(complaint, form));
-            }
+            runPage.start(store, form, responder);
         }
     }
 }

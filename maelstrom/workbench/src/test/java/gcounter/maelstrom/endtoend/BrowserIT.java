@@ -7,12 +7,17 @@ import gcounter.maelstrom.cli.Main;
 import gcounter.services.Fixtures;
 import gcounter.testkit.Await;
 import gcounter.testkit.Needs;
+import gcounter.testkit.Programs;
 import gcounter.testkit.Thorough;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
@@ -34,12 +40,13 @@ class BrowserIT extends WorkbenchTest {
              "phase": "", "faults": ""}
             """;
 
+    private static final String STATE = ".verdict strong";
+
     @TempDir
     private static Path profile;
 
     private static Browser browser;
 
-    private final StringWriter told = new StringWriter();
     private Thread server;
     private String url;
 
@@ -57,13 +64,18 @@ class BrowserIT extends WorkbenchTest {
 
     @BeforeEach
     void serve() {
-        server = new Thread(() -> Main.commandLine(directory).setErr(new PrintWriter(told))
-                .execute("serve", "--port", "0", "--allow-runs"));
-        server.start();
-        browser.await(() -> told.toString().contains("\n"), "the server's address");
-        url = told.toString().strip().replaceAll("^.* at ", "");
+        startServer(0);
         browser.window(1400, 900);
         browser.prefer("light");
+    }
+
+    private void startServer(int port) {
+        StringWriter log = new StringWriter();
+        server = new Thread(() -> Main.commandLine(directory).setErr(new PrintWriter(log))
+                .execute("serve", "--port", Integer.toString(port), "--allow-runs"));
+        server.start();
+        browser.await(() -> log.toString().contains("\n"), "the server's address");
+        url = log.toString().strip().replaceAll("^.* at ", "");
     }
 
     /** Checks after each test that no script failed, and that no request went to another server. */
@@ -136,9 +148,9 @@ class BrowserIT extends WorkbenchTest {
 
     @Test
     void twoThatAreTickedAreCompared() throws Exception {
-        assertThat(workbench.run("correct", "--time-limit", "1")).isZero();
+        assertThat(workbench.run("correct", "--time-limit", "2")).isZero();
         Path first = workbench.store().toRealPath().getFileName();
-        assertThat(workbench.run("correct", "--time-limit", "1", "--rate", "50")).isZero();
+        assertThat(workbench.run("correct", "--time-limit", "2", "--rate", "50")).isZero();
         Path second = workbench.store().toRealPath().getFileName();
         browser.open(url);
         assertThat(browser.one(".compare").isDisplayed()).isFalse();
@@ -165,8 +177,8 @@ class BrowserIT extends WorkbenchTest {
             browser.await(() -> browser.texts("ol.faults li").toString().contains("all faults healed"),
                     "a fault's end");
             assertThat(browser.all(".chart canvas")).hasSize(3);
-            assertThat(browser.texts("#state")).containsExactly("running");
-            browser.await(() -> browser.texts("#state").toString().startsWith("[valid; "), "the verdict");
+            assertThat(browser.texts(STATE)).containsExactly("running");
+            awaitState("valid");
             browser.insideFrame(() -> {
                 assertThat(browser.one(".verdict").getText()).startsWith("Valid");
                 browser.await(() -> browser.all(".chart canvas").size() == 6, "the report's curves");
@@ -178,7 +190,7 @@ class BrowserIT extends WorkbenchTest {
 
     @Test
     void aFinishedTestWithoutAReportShowsItsResultsAndNotItsLastSample() {
-        assertThat(workbench.run("goes-down", "--time-limit", "1")).isEqualTo(1);
+        assertThat(workbench.run("goes-down", "--time-limit", "2")).isEqualTo(1);
 
         browser.open(url + "store/latest/");
 
@@ -226,21 +238,181 @@ class BrowserIT extends WorkbenchTest {
         browser.await(() -> browser.texts("code").size() == 2, "one that waits");
         start(Needs.program("true").toString());
         assertThat(browser.one("[role=alert]").getText()).startsWith("One command is running");
-        browser.one("#cancel").click();
-        browser.await(() -> {
-            browser.open(url + "run");
-            return browser.all("#cancel").isEmpty();
-        }, "nothing runs any more");
-        assertThat(browser.texts("pre").toString()).contains("was cancelled.");
+        browser.one("section:nth-of-type(2) button").click();
+        browser.await(() -> browser.all("section button").size() == 1, "only the first to be left");
+        browser.one("section button").click();
+        browser.await(() -> browser.all("section button").isEmpty(), "nothing to run any more");
+        assertThat(browser.texts("pre").toString()).contains("It was cancelled.");
         assertThat(directory.resolve("store/latest")).doesNotExist();
+    }
+
+    private void awaitState(String state) {
+        browser.await(() -> browser.texts(STATE).equals(List.of(state)), "the state " + state);
+    }
+
+    private void fill(String field, String text) {
+        browser.one("input[id='" + field + "']").clear();
+        browser.one("input[id='" + field + "']").sendKeys(text);
+    }
+
+    @Test
+    void theRunPageFollowsItsTestAndLeadsToTheResult() {
+        browser.open(url + "run");
+        fill("test--bin", workbench.bin.toString());
+        fill("test--node-count", "1");
+        fill("test--time-limit", "5");
+        fill("test--recovery-time", "0");
+        fill("test--", "goes-down");
+        browser.all("form.run button").getFirst().click();
+
+        browser.await(() -> browser.texts(".card").toString().contains("op/s"), "the test's progress");
+        awaitState("not valid");
+        browser.one(By.linkText("Open the result")).click();
+
+        browser.one("iframe.report");
+        awaitState("not valid");
+    }
+
+    /** The first tab keeps a copy of its form, as a tab in the background does, because that is not refreshed. */
+    @Test
+    void aTabCancelsNoLaterRun() {
+        browser.open(url + "run");
+        start(workbench.bin.toString());
+        browser.one("section button");
+        browser.script("document.body.append(document.querySelector('section form').cloneNode(true))");
+        browser.inTabs(1, () -> {
+            browser.open(url + "run");
+            browser.one("section button").click();
+            browser.await(() -> browser.texts("pre").toString().contains("cancelled"), "the end of the first");
+            start(Needs.program("cat").toString());
+            browser.one("section button");
+        });
+        browser.await(() -> browser.all("section button").isEmpty(), "the first tab to offer no other run");
+
+        browser.one("body > form button").click();
+
+        browser.await(() -> browser.all("body > form").isEmpty(), "the answer");
+        browser.open(url + "run");
+        assertThat(browser.texts("section form")).singleElement().asString().contains("Running", "cat");
+    }
+
+    /** Both submissions reach the server, which a real double click does only at times. */
+    @Test
+    void aDoubleClickStartsOneRun() {
+        browser.open(url + "run");
+        fill("test--bin", Needs.program("cat").toString());
+
+        browser.script("""
+                const body = new URLSearchParams(new FormData(document.querySelector("form.run")));
+                return Promise.all([1, 2].map(() => fetch("/run", {method: "POST", body}))).then(() => true)""");
+
+        browser.open(url + "run");
+        assertThat(browser.texts("section")).singleElement().asString().contains("Running");
+    }
+
+    private int sweep(String... flags) {
+        List<String> arguments = new ArrayList<>(List.of("sweep", "--name", "mine", "--node-count", "1", "--rate", "50",
+                "--time-limit", "2", "--recovery-time", "0", "--bin"));
+        arguments.addAll(List.of(flags));
+        PrintWriter nowhere = new PrintWriter(new StringWriter());
+        return Main.commandLine(directory).setOut(nowhere).setErr(nowhere).execute(arguments.toArray(String[]::new));
+    }
+
+    @Test
+    void aSweepThatFailedSaysWhyUntilItGoesOn() throws Exception {
+        Path broken = Files.createFile(directory.resolve("broken"));
+        Path node = Programs.write(directory.resolve("node"),
+                "#!/bin/sh\n[ ! -e '" + broken + "' ] || exit 7\nexec '" + workbench.bin + "' correct\n");
+        assertThat(sweep(node.toString())).isEqualTo(255);
+
+        browser.open(url);
+        assertThat(browser.texts(".runs td").toString()).contains("failed", "exit status 7 before it answered init");
+        browser.one(By.linkText("mine")).click();
+        awaitState("failed");
+        assertThat(browser.one(".verdict").getText()).contains("0 of 1 done", "exit status 7 before it answered init");
+
+        Files.delete(broken);
+        sweep(node.toString(), "--resume");
+        browser.await(() -> browser.texts(".verdict").toString().contains("1 of 1 done"), "the resumed sweep");
+        assertThat(browser.texts(STATE)).doesNotContain("failed");
+    }
+
+    @Test
+    void aTestOfASweepShowsItsVerdictItsCauseAndAMeasuredRate() {
+        assertThat(sweep(workbench.bin.toString(), "--", "goes-down")).isEqualTo(1);
+
+        browser.open(url + "store/sweep/mine/");
+        browser.one(".runs a").click();
+
+        browser.one(".chart canvas");
+        assertThat(browser.one(".verdict.invalid").getText()).contains("not valid", "Read ");
+        assertThat(browser.one("pre").getText()).contains("n0");
+        List<String> first = browser.strings("""
+                const curve = JSON.parse(document.querySelector(".chart").dataset.curves).series[0];
+                return [String(curve.x[0] >= 1 || curve.x[0] >= 0.5 && curve.y[0] > 0)]""");
+        assertThat(first).as("whether the first rate is of a whole window").containsExactly("true");
+    }
+
+    /** Returns the live file of a test that seems to run for the next hour. */
+    private Path openRunningTest() throws Exception {
+        Path live = Files.createDirectories(directory.resolve("store/g-counter/x")).resolve("live.jsonl");
+        Files.writeString(live, "{\"test\": {\"nodes\": [\"n0\"]}}\n" + SNAPSHOT);
+        Files.setLastModifiedTime(live, FileTime.from(Instant.now().plusSeconds(3600)));
+        browser.open(url + "test/g-counter/x");
+        awaitState("running");
+        return live;
+    }
+
+    @Test
+    void aTestThatWasStoppedIsFollowedWhenItGoesOn() throws Exception {
+        Path live = openRunningTest();
+        WebElement drawing = browser.one(".chart canvas");
+
+        Files.setLastModifiedTime(live, FileTime.from(Instant.now().minusSeconds(60)));
+        awaitState("no results");
+        Files.writeString(live, SNAPSHOT.replace("\"rate\": 1", "\"rate\": 77"), StandardOpenOption.APPEND);
+        Files.setLastModifiedTime(live, FileTime.from(Instant.now().plusSeconds(3600)));
+
+        awaitState("running");
+        assertThat(browser.texts(".figures dd")).contains("77/s");
+        assertThat(browser.one(".chart canvas")).as("the chart, which is not drawn anew").isEqualTo(drawing);
+    }
+
+    @Test
+    void aPageSaysThatItHasLostTheServerAndFindsItAgain() throws Exception {
+        openRunningTest();
+
+        server.interrupt();
+        Await.end(server);
+        browser.await(() -> browser.one("#lost").isDisplayed(), "the notice");
+        assertThat(browser.one("body").getText()).contains("lost the server").doesNotContain("running");
+
+        startServer(URI.create(url).getPort());
+        browser.await(() -> !browser.one("#lost").isDisplayed(), "the server");
+        assertThat(browser.one("body").getText()).contains("running");
+        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("net::ERR_"));
+    }
+
+    @Test
+    void aPhoneShowsEachVerdictWithoutScrollingSideways() throws Exception {
+        stored("20260101T000000.000Z", "false", 300, 7);
+        Path sweep = Files.createDirectories(directory.resolve("store/sweep/" + "a-long-name-".repeat(5)));
+        Files.writeString(sweep.resolve("grid.json"), "{}");
+        Files.writeString(sweep.resolve(".failure"), "It has failed for a reason that takes more than a line to say.");
+        browser.size(375, 700);
+
+        browser.open(url);
+
+        assertThat(browser.strings("""
+                return [...document.querySelectorAll("td.state, td .state")]
+                    .filter(one => one.getBoundingClientRect().right <= 375).map(one => one.innerText)"""))
+                .containsExactly("not valid", "failed");
     }
 
     /** The node never answers. */
     private void start(String bin) {
-        browser.one("input[id='test--bin']").clear();
-        browser.one("input[id='test--bin']").sendKeys(bin);
-        browser.one("input[id='test--']").clear();
-        browser.one("input[id='test--']").sendKeys("silent");
+        fill("test--bin", bin);
+        fill("test--", "silent");
         browser.all("form.run button").get(0).click();
     }
 

@@ -6,6 +6,7 @@ import gcounter.lab.document.text.Numbers;
 import gcounter.maelstrom.cli.Main;
 import gcounter.maelstrom.results.LoadResults;
 import gcounter.maelstrom.results.ResultsJson;
+import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.StoredResults;
 import gcounter.maelstrom.web.WebServer;
 import gcounter.testkit.Await;
@@ -113,7 +114,8 @@ class StoredTestsTest {
                     "AddPathBenchmark.handlers1");
             assertThat(get(url + "test/" + release.test()))
                     .contains("<strong>valid</strong>", release.expected("test.rate") + " of 20 operations/s");
-            assertThat(get(url + "stream/" + release.test())).contains("data: {", "event: end");
+            assertThat(LiveLog.head(directory.resolve("store").resolve(release.test())).has("test")).isTrue();
+            assertThat(LiveLog.samples(directory.resolve("store").resolve(release.test()))).isNotEmpty();
             assertThat(get(url + "store/" + release.test() + "/results.json")).contains("\"valid?\"");
         } finally {
             serve.interrupt();

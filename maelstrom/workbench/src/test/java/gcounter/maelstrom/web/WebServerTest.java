@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gcounter.lab.document.Page;
 import gcounter.maelstrom.run.TestProcess;
-import gcounter.testkit.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -21,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -112,7 +110,7 @@ class WebServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"store/../secret", "store/%2e%2e/secret", "store/link", "store//etc/passwd",
-        "store/%00", "assets/../plot/page.css", "assets/none.css", "test/..", "stream/../..", "main/nothing", "no"})
+        "store/%00", "assets/../plot/page.css", "assets/none.css", "test/..", "test/../..", "test/nothing", "no"})
     void nothingOutsideTheStoreIsShown(String path) throws Exception {
         Files.writeString(directory.resolve("secret"), "secret");
         Files.createSymbolicLink(store.resolve("link"), directory.resolve("secret"));
@@ -139,46 +137,61 @@ class WebServerTest {
                 .containsEntry("x-content-type-options", List.of("nosniff"));
     }
 
-    @Test
-    void aStreamEndsWithTheFileAndIsWholeLines() throws Exception {
-        Path test = Files.createDirectories(store.resolve("g-counter/x"));
-        Files.writeString(test.resolve("live.jsonl"), "{\"test\":{}}\n{\"seconds\":1}\n{\"end\":true}\n{\"hal");
-        assertThat(get("stream/g-counter/x").body()).isEqualTo(
-                "data: {\"test\":{}}\n\ndata: {\"seconds\":1}\n\ndata: {\"end\":true}\n\nevent: end\ndata: {}\n\n");
+    private Path live(String lines) throws IOException {
+        return Files.writeString(Files.createDirectories(store.resolve("g-counter/x")).resolve("live.jsonl"), lines);
     }
 
     @Test
-    void onlySoManyPagesShowHowATestRuns() throws Exception {
-        Path test = Files.createDirectories(store.resolve("g-counter/x"));
-        // Streams end once a test has not changed for ten seconds, and a busy machine takes longer to open them all.
-        Files.setLastModifiedTime(test, FileTime.from(Instant.now().plus(Await.DEADLINE)));
-        List<InputStream> open = new ArrayList<>();
-        for (int i = 0; i < 64; i++) {
-            HttpResponse<InputStream> stream = client.send(HttpRequest.newBuilder(
-                    URI.create(server.url() + "stream/g-counter/x")).build(), BodyHandlers.ofInputStream());
-            assertThat(stream.statusCode()).isEqualTo(200);
-            open.add(stream.body());
-        }
-        assertThat(get("stream/g-counter/x")).returns(503, HttpResponse::statusCode)
-                .returns(true, reply -> reply.body().contains("64 pages are already following running tests"));
-        for (InputStream stream : open) {
-            stream.close();
-        }
+    void aLineThatIsBeingWrittenIsLeftOut() throws Exception {
+        live("{\"test\":{}}\n{\"seconds\":1,\"rate\":77}\n{\"seconds\":2,\"rate\":8");
+
+        assertThat(get("test/g-counter/x").body()).contains("<dd>77/s</dd>", "&quot;y&quot;:[77]", "data-follow");
     }
 
     @Test
-    void aStreamEndsWhenItsWriterHasDied() throws Exception {
-        Path live = Files.createDirectories(store.resolve("g-counter/x")).resolve("live.jsonl");
-        Files.writeString(live, "{\"test\":{}}\n");
-        Files.setLastModifiedTime(live, FileTime.from(Instant.now().minusSeconds(60)));
-        assertThat(get("stream/g-counter/x").body()).endsWith("event: end\ndata: {}\n\n");
-        assertThat(get("main/g-counter/x").body()).contains("no results", "it was interrupted");
+    void aTestWhoseWriterHasDiedIsStillFollowed() throws Exception {
+        Files.setLastModifiedTime(live("{\"test\":{}}\n"), FileTime.from(Instant.now().minusSeconds(60)));
+
+        assertThat(get("test/g-counter/x").body()).contains("no results", "it was interrupted", "data-follow");
+    }
+
+    @Test
+    void aTestThatCouldNotRunHasFailed() throws Exception {
+        live("{\"test\":{}}\n{\"end\":\"Node n0 has <ended>.\"}\n");
+
+        assertThat(get("test/g-counter/x").body()).contains("<strong>failed</strong><span>Node n0 has &lt;ended&gt;.");
+    }
+
+    /** The first rows are those of a test of 2.0.0, whose first window began before its clients. */
+    @ParameterizedTest
+    @CsvSource({"0.3, 113, false", "0.2, 0, false", "0.55, 0, false", "0.55, 113, true", "1.2, 0, true"})
+    void aCurveBeginsWithAMeasuredRate(double seconds, int rate, boolean isShown) throws Exception {
+        live("{\"test\":{}}\n{\"seconds\":" + seconds + ",\"rate\":" + rate + "}\n{\"seconds\":2,\"rate\":199}\n");
+
+        assertThat(get("test/g-counter/x").body()).contains("&quot;y&quot;:[" + (isShown ? rate + "," : "") + "199]");
+    }
+
+    @Test
+    void eachFaultHasItsSpans() throws Exception {
+        live("""
+                {"test":{}}
+                {"seconds":1,"rate":1,"faults":"kill n0"}
+                {"seconds":2,"rate":1,"faults":"kill n0, pause n1"}
+                {"seconds":3,"rate":1,"faults":""}
+                {"seconds":4,"rate":1,"faults":"pause n2"}
+                {"seconds":5,"rate":1,"faults":"pause n2"}
+                """);
+
+        String page = get("test/g-counter/x").body().replace("&quot;", "").replaceAll("color:\\w+,", "");
+
+        assertThat(page).contains("{name:kill,from:1.0,to:3.0}", "{name:pause,from:2.0,to:3.0}",
+                "{name:pause,from:4.0,to:5.0}", "<li>3.0 s: all faults healed</li>");
     }
 
     @Test
     void aListThatDidNotChangeIsNotSentAgain() throws Exception {
-        HttpResponse<String> first = get("list");
-        HttpRequest again = HttpRequest.newBuilder(URI.create(server.url() + "list"))
+        HttpResponse<String> first = get("");
+        HttpRequest again = HttpRequest.newBuilder(URI.create(server.url()))
                 .header("If-None-Match", first.headers().firstValue("ETag").orElseThrow()).build();
         assertThat(client.send(again, BodyHandlers.ofString()).statusCode()).isEqualTo(304);
         Files.createDirectories(store.resolve("g-counter/20260101T000000.000Z"));
@@ -209,7 +222,7 @@ class WebServerTest {
     @ValueSource(strings = {"budget", "find-knee"})
     void anOpenSweepHasNoTotal(String key) throws Exception {
         storeSweep(", \"" + key + "\": 10", "");
-        assertThat(get("").body()).contains("<td>1 done</td>");
+        assertThat(get("").body()).contains(">1 done</a>");
     }
 
     @Test
