@@ -34,9 +34,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param directory need not exist yet
  */
 public record SweepDirectory(Path directory) {
-    /** The file that says why the last start of a sweep has failed. */
-    public static final String FAILURE = ".failure";
-
     /** The files that a sweep derives from its tests. */
     private static final List<String> REPORTS =
             List.of("sweep.json", "sweep.csv", "table.txt", "report.md", "report.html");
@@ -79,11 +76,11 @@ public record SweepDirectory(Path directory) {
             own().begin();
         }
         AtomicFile.write(gridFile(), text(grid, budget));
-        Files.deleteIfExists(directory.resolve(FAILURE));
+        Files.deleteIfExists(directory.resolve(RunDirectory.FAILURE));
     }
 
     public void fail(String reason) throws IOException {
-        AtomicFile.write(directory.resolve(FAILURE), reason);
+        AtomicFile.write(directory.resolve(RunDirectory.FAILURE), reason);
     }
 
     /** Returns whether the directory has a sweep with this grid, apart from the number of rounds. */

@@ -1,9 +1,9 @@
 package gcounter.maelstrom.web;
 
 import gcounter.lab.document.text.Html;
+import gcounter.lab.run.RunDirectory;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.TestDirectory;
-import gcounter.maelstrom.sweep.SweepDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ record OtherRuns(TestIndex store) {
 
     private Html row(Path directory, List<?> cells) {
         boolean report = Files.exists(directory.resolve("report.html"))
-                && Files.notExists(directory.resolve(SweepDirectory.FAILURE)); // its page says why
+                && Files.notExists(directory.resolve(RunDirectory.FAILURE)); // its page says why
         return Html.of("<tr><td class=\"time\">%s</td><td><a href=\"/store/%s/%s\">%s</a></td>%s</tr>\n",
                 TestDirectory.time(written(directory)), Html.link(store.path(directory)), report ? "report.html" : "",
                 directory.getFileName(), cells.stream().map(cell -> Html.of("<td>%s</td>", cell)).toList());

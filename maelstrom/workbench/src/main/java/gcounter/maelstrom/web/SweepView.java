@@ -2,9 +2,9 @@ package gcounter.maelstrom.web;
 
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.run.RunDirectory;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.store.LiveLog;
-import gcounter.maelstrom.sweep.SweepDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,7 +85,7 @@ record SweepView(TestIndex store, Path directory) {
 
     /** Unless the sweep has failed, that is the worst verdict of a test, and the result. */
     private Status status() {
-        String failure = StoreFiles.text(directory.resolve(SweepDirectory.FAILURE));
+        String failure = StoreFiles.text(directory.resolve(RunDirectory.FAILURE));
         if (!failure.isEmpty()) {
             return new Status(Entry.State.FAILED, failure);
         }
