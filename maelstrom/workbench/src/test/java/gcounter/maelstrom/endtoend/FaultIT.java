@@ -30,7 +30,7 @@ class FaultIT extends WorkbenchTest {
     @Test
     void aNodeThatForgetsIsFoundByKillingIt() throws Exception {
         assertThat(workbench.run("correct", "--nemesis", "kill", "--nemesis-interval", "0.4", "--seed",
-                "1")).isEqualTo(1);
+                "1", "--time-limit", "12")).isEqualTo(1); // a node has to start again in time for a read
         assertThat(workbench.verdict()).startsWith("Not valid:").contains("final reads");
         JsonNode results = workbench.results();
         assertThat(results.path("workload").path("reads-below-own-adds").path("valid?").booleanValue())
