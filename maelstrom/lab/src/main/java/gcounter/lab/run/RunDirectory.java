@@ -27,6 +27,8 @@ public record RunDirectory(Path results, boolean isResumed) {
 
     /** The name of the file that says why the last start of a sweep has failed. */
     public static final String FAILURE = ".failure";
+    /** The name of the file that has the process id of a sweep while that runs. */
+    public static final String PROCESS = ".pid";
     /** The help of the flag that overrides {@link #programChange}. */
     public static final String SAME_PROGRAM_HELP = "Go on although the program's files have changed, as after an edit "
             + "to a comment. The report then names them. Default: off";

@@ -30,6 +30,7 @@ import gcounter.services.flags.FileErrors;
 import gcounter.services.flags.OptionRules;
 import gcounter.services.flags.TimeSpan;
 import gcounter.services.shell.Launcher;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -242,19 +243,19 @@ final class SweepCommand implements Callable<Integer> {
         sweep.readEarlierTests(isSameProgram);
         store.requireOwnReports();
         store.store(grid, budget);
-        console.line(TestDirectory.ANNOUNCEMENT + store.directory());
+        TestDirectory.announce(store.directory(), console::line);
         String goOn = Launcher.WORKBENCH.command(typed().resuming(store));
         Interruption interruption = new Interruption(tests::close,
                 () -> console.line("Interrupted. To go on: " + goOn));
         SweepReport report;
-        try (interruption) {
+        try (interruption; Closeable _ = store.occupy()) {
             try {
                 sweep.run();
                 if (profile != null && !grid.profilesEachTest(profile)) {
                     sweep.explain(profile);
                 }
-            } catch (ExperimentException e) {
-                store.fail(e.getMessage());
+            } catch (IOException e) {
+                store.fail(FileErrors.describe(e));
                 throw e;
             } finally {
                 tests.close();

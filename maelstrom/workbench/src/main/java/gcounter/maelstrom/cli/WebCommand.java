@@ -2,6 +2,7 @@ package gcounter.maelstrom.cli;
 
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestProcess;
+import gcounter.maelstrom.store.TestDirectory;
 import gcounter.maelstrom.web.RunForm;
 import gcounter.maelstrom.web.RunPage;
 import gcounter.maelstrom.web.RunQueue;
@@ -88,6 +89,6 @@ final class WebCommand implements Callable<Integer> {
                 new RunForm(commands.get("sweep").getCommandSpec(), SWEEP));
         return new RunPage(forms, arguments -> Main.complaint(directory, arguments),
                 new RunQueue(directory.toAbsolutePath(), store.toAbsolutePath().resolve(".started-from-page.txt"),
-                        () -> new TestProcess(Main.class.getName())));
+                        () -> new TestProcess("-D" + TestDirectory.ANNOUNCES + "=true", Main.class.getName())));
     }
 }

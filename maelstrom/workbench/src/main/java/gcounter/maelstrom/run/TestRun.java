@@ -113,7 +113,7 @@ public final class TestRun {
             throw new TestException("No member of etcd answers: " + problem + ".");
         }
         TestDirectory store = TestDirectory.create(directory, TestOptions.WORKLOAD, Instant.now());
-        console.line(TestDirectory.ANNOUNCEMENT + store.directory());
+        TestDirectory.announce(store.directory(), console::line);
         long origin = System.nanoTime();
         Map<String, String> environment = options.nodes().jvm().environment(options.nodes().bin());
         Conditions conditions = Conditions.of(options.nodes().bin(), options.nodes().jvm(), System.getenv());

@@ -12,10 +12,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /** The directory of one test, {@code store/<workload>/<time>/}, and the {@code latest} links to it. */
 public final class TestDirectory {
-    /** Begins the line in which a test or a sweep names its directory, so that others can follow it. */
+    /** The system property that makes a test or a sweep name its directory, so that {@code serve} can follow it. */
+    public static final String ANNOUNCES = "maelstrom.announces";
     public static final String ANNOUNCEMENT = "The results go to ";
 
     private static final DateTimeFormatter TIME =
@@ -40,6 +42,12 @@ public final class TestDirectory {
             } catch (FileAlreadyExistsException _) {
                 // Another test began in the same millisecond: try the next one.
             }
+        }
+    }
+
+    public static void announce(Path directory, Consumer<String> console) {
+        if (Boolean.getBoolean(ANNOUNCES)) {
+            console.accept(ANNOUNCEMENT + directory);
         }
     }
 

@@ -76,7 +76,14 @@ public record SweepDirectory(Path directory) {
             own().begin();
         }
         AtomicFile.write(gridFile(), text(grid, budget));
+    }
+
+    /** Marks the sweep as running, until the result is closed. */
+    public Closeable occupy() throws IOException {
+        Path process = directory.resolve(RunDirectory.PROCESS);
+        AtomicFile.write(process, Long.toString(ProcessHandle.current().pid()));
         Files.deleteIfExists(directory.resolve(RunDirectory.FAILURE));
+        return () -> Files.deleteIfExists(process);
     }
 
     public void fail(String reason) throws IOException {
@@ -195,7 +202,7 @@ public record SweepDirectory(Path directory) {
 
     /** Removes a sweep that was refused before its first test, so that its name is free again. */
     void abandon() throws IOException {
-        Files.deleteIfExists(gridFile());
+        delete(List.of(gridFile(), directory.resolve(RunDirectory.PROCESS)));
         if (List.of(directory.toFile().list()).equals(List.of(OwnEntries.FILE))) { // otherwise the user has files in it
             delete(List.of(directory));
         }

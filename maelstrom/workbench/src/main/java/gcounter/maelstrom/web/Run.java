@@ -1,5 +1,6 @@
 package gcounter.maelstrom.web;
 
+import gcounter.lab.document.text.Html;
 import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.run.TestProcess;
 import gcounter.maelstrom.store.TestDirectory;
@@ -11,22 +12,32 @@ import java.util.Optional;
 
 /** A command that was started from the page. It waits, runs in a process of its own, and ends. For any thread. */
 final class Run {
+    private static final int MOST_OUTPUT = 4000;
+
     final long number;
     /** Identifies the form in the browser that has asked for it. */
     final String form;
     final List<String> arguments;
     private final TestProcess process;
     private final Path log;
+    private final TestIndex store;
     private boolean hasStarted;
-    /** Null until it has ended. Later runs use the same log. */
-    private String output;
+    private Ending ending;
 
-    Run(long number, String form, List<String> arguments, TestProcess process, Path log) {
+    /**
+     * How a run has ended. It is recorded, because later runs use the same log, and may use the same directory.
+     *
+     * @param at in nanoseconds
+     */
+    record Ending(long at, Html banner, String output) {}
+
+    Run(long number, String form, List<String> arguments, TestProcess process, Path log, TestIndex store) {
         this.number = number;
         this.form = form;
         this.arguments = arguments;
         this.process = process;
         this.log = log;
+        this.store = store;
     }
 
     String command() {
@@ -37,22 +48,23 @@ final class Run {
         return hasStarted;
     }
 
-    synchronized boolean hasEnded() {
-        return output != null;
+    synchronized Optional<Ending> ending() {
+        return Optional.ofNullable(ending);
     }
 
     /** What it has printed so far. */
-    synchronized String output() {
-        if (hasEnded()) {
-            return output;
+    private synchronized String output() {
+        if (ending != null) {
+            return ending.output;
         }
         return hasStarted ? StoreFiles.text(log) : "";
     }
 
-    /** The directory of its test or its sweep, relative to its working directory, once it has named one. */
+    /** The directory of its test or its sweep, once it has named one, and while that exists. */
     Optional<Path> results() {
         return output().lines().filter(line -> line.startsWith(TestDirectory.ANNOUNCEMENT)).findFirst()
-                .map(line -> Path.of(line.substring(TestDirectory.ANNOUNCEMENT.length())));
+                .map(line -> store.root().resolveSibling(line.substring(TestDirectory.ANNOUNCEMENT.length())))
+                .filter(Files::isDirectory);
     }
 
     /** Blocks until it has ended. */
@@ -62,29 +74,41 @@ final class Run {
             Files.deleteIfExists(log);
             begin();
             process.run(arguments, directory, log);
-            end("");
+            end(results().map(this::banner).orElseGet(() -> Entry.State.FAILED.banner(tail(output()))));
         } catch (InterruptedException _) {
-            end("It was cancelled.");
+            endCancelled();
         } catch (IOException e) {
-            end("It could not be started: " + e.getMessage());
+            end(Entry.State.FAILED.banner("It could not be started: " + e.getMessage()));
         }
+    }
+
+    private Html banner(Path results) {
+        return SweepView.isSweep(results) ? new SweepView(store, results).banner() : store.entry(results).banner();
+    }
+
+    static String tail(String output) {
+        return output.substring(Math.max(0, output.length() - MOST_OUTPUT));
     }
 
     private synchronized void begin() {
         hasStarted = true;
     }
 
-    private synchronized void end(String remark) {
-        if (!hasEnded()) {
-            output = output() + remark;
+    private synchronized void end(Html banner) {
+        if (ending == null) {
+            ending = new Ending(System.nanoTime(), banner, output());
         }
+    }
+
+    private void endCancelled() {
+        end(Entry.State.NO_RESULTS.banner("It was cancelled."));
     }
 
     /** Blocks while its process ends. */
     void cancel() {
         process.close();
         if (!hasStarted()) {
-            end("It was cancelled.");
+            endCancelled();
         }
     }
 }

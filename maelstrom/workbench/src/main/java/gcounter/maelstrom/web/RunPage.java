@@ -4,9 +4,9 @@ import com.google.common.primitives.Longs;
 import gcounter.lab.document.text.Html;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,8 +18,7 @@ public final class RunPage implements AutoCloseable {
     static final String TITLE = "Start a test";
 
     private static final String QUEUE_IS_FULL =
-            "One command is running and another is waiting. Try again later, or cancel one.";
-    private static final int MOST_OUTPUT = 4000;
+            "Your command was not started, because one was running and another was waiting. Try again later.";
 
     private final List<RunForm> forms;
     private final Function<List<String>, String> complaints;
@@ -45,29 +44,26 @@ public final class RunPage implements AutoCloseable {
     Html page(TestIndex store, Query query, String complaint, Query rejected) {
         long last = Objects.requireNonNullElse(Longs.tryParse(query.get("run")), Long.MAX_VALUE);
         List<Run> known = runs.runs().stream().filter(run -> run.number <= last).toList();
-        Optional<Run> ended = known.reversed().stream().filter(Run::hasEnded).findFirst();
-        List<Html> shown = known.stream().filter(run -> !run.hasEnded() || ended.equals(Optional.of(run)))
-                .map(run -> Html.of("<section data-key=\"%s\">%s</section>\n", run.number, show(store, run))).toList();
+        Optional<Run> endedLast = known.stream().filter(run -> run.ending().isPresent())
+                .max(Comparator.comparingLong(run -> run.ending().orElseThrow().at()));
+        List<Html> shown = known.stream()
+                .filter(run -> run.ending().isEmpty() || run.number == last || endedLast.equals(Optional.of(run)))
+                .map(run -> section(store, run, query.get("run"))).toList();
         Html alert = complaint.isEmpty() ? Html.NONE
                 : Html.of("<p class=\"state invalid\" role=\"alert\"><strong>%s</strong></p>\n", complaint);
         return Html.of("<h1>%s</h1>\n%s%s%s", TITLE, alert, Responder.followed(Html.of("%s", shown)),
                 forms.stream().map(form -> form.html(token, rejected)).toList());
     }
 
-    private Html show(TestIndex store, Run run) {
-        Optional<Path> results = run.results().map(runs.directory()::resolve).filter(Files::isDirectory);
-        if (run.hasEnded()) {
-            String output = run.output();
-            Html outcome = results.map(directory -> outcome(store, directory))
-                    .orElseGet(() -> Entry.State.FAILED.banner(output.lines().reduce("", (_, line) -> line)));
-            return Html.of("<p>Ended: <code>%s</code></p>\n%s<pre>%s</pre>\n",
-                    run.command(), outcome, output.substring(Math.max(0, output.length() - MOST_OUTPUT)));
-        }
-        return Html.of("""
+    /** @param view the page's {@code run}, to which Cancel leads back */
+    private Html section(TestIndex store, Run run, String view) {
+        Html content = run.ending().map(ending -> ended(store, run, ending)).orElseGet(() -> Html.of("""
                 <form class="running" method="post" action="/cancel"><p>%s: <code>%s</code>
-                <input type="hidden" name="token" value="%s"><button name="run" value="%s">Cancel</button></p></form>
-                %s""", run.hasStarted() ? "Running" : "Waiting", run.command(), token, run.number,
-                results.map(directory -> progress(store, directory)).orElse(Html.NONE));
+                <input type="hidden" name="token" value="%s"><input type="hidden" name="view" value="%s">\
+                <button name="run" value="%s">Cancel</button></p></form>
+                %s""", run.hasStarted() ? "Running" : "Waiting", run.command(), token, view, run.number,
+                run.results().map(directory -> progress(store, directory)).orElse(Html.NONE)));
+        return Html.of("<section data-key=\"%s\">%s</section>\n", run.number, content);
     }
 
     private static Html progress(TestIndex store, Path directory) {
@@ -75,11 +71,12 @@ public final class RunPage implements AutoCloseable {
                 : store.card(store.entry(directory), "test");
     }
 
-    private static Html outcome(TestIndex store, Path directory) {
-        Html banner = SweepView.isSweep(directory) ? new SweepView(store, directory).banner()
-                : store.entry(directory).banner();
-        return Html.of("%s<p><a href=\"/store/%s/\">Open the result</a></p>\n", banner,
-                Html.link(store.path(directory)));
+    private static Html ended(TestIndex store, Run run, Run.Ending ending) {
+        Html details = run.results().map(directory -> Html.of("""
+                <p><a href="/store/%s/">Open the result</a></p>
+                <pre>%s</pre>
+                """, Html.link(store.path(directory)), Run.tail(ending.output()))).orElse(Html.NONE);
+        return Html.of("<p>Ended: <code>%s</code></p>\n%s%s", run.command(), ending.banner(), details);
     }
 
     /** Whether the form carries this server's token. */
@@ -94,7 +91,8 @@ public final class RunPage implements AutoCloseable {
                 .map(one -> one.arguments(form));
         String complaint = arguments.map(complaints)
                 .orElse("There is no command '" + form.get("command") + "' to be started.");
-        Optional<Run> run = complaint.isEmpty() ? runs.start(form.get(RunForm.ID), arguments.get()) : Optional.empty();
+        Optional<Run> run = arguments.filter(_ -> complaint.isEmpty())
+                .flatMap(valid -> runs.start(form.get(RunForm.ID), valid, store));
         if (run.isPresent()) {
             responder.redirect("/run?run=" + run.get().number);
         } else {
@@ -102,11 +100,11 @@ public final class RunPage implements AutoCloseable {
         }
     }
 
-    /** Cancels the run that a form names, unless that has ended, and leads back to it. */
+    /** Cancels the run that a form names, unless that has ended, and leads back to the page. */
     void cancel(Query form, Responder responder) throws IOException {
         String number = form.get("run");
         runs.runs().stream().filter(run -> Long.toString(run.number).equals(number)).forEach(Run::cancel);
-        responder.redirect("/run?run=" + Html.link(number));
+        responder.redirect("/run?run=" + Html.link(form.get("view")));
     }
 
     @Override

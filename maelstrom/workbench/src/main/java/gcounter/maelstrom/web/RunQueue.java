@@ -33,24 +33,20 @@ public final class RunQueue implements AutoCloseable {
         this.processes = processes;
     }
 
-    Path directory() {
-        return directory;
-    }
-
     /** All runs, the oldest first. */
     List<Run> runs() {
         return runs;
     }
 
     /** Queues a command, unless the queue is full. A form that is sent twice, as by a double click, gets one run. */
-    synchronized Optional<Run> start(String form, List<String> arguments) {
-        List<Run> open = runs.stream().filter(run -> !run.hasEnded()).toList();
+    synchronized Optional<Run> start(String form, List<String> arguments, TestIndex store) {
+        List<Run> open = runs.stream().filter(run -> run.ending().isEmpty()).toList();
         Optional<Run> same = open.stream().filter(run -> run.form.equals(form) && run.arguments.equals(arguments))
                 .findFirst();
         if (same.isPresent() || open.size() == MOST) {
             return same;
         }
-        Run run = new Run(++lastNumber, form, arguments, processes.get(), log);
+        Run run = new Run(++lastNumber, form, arguments, processes.get(), log, store);
         runs.add(run);
         executor.execute(() -> run.carryOut(directory));
         return Optional.of(run);

@@ -1,5 +1,6 @@
 package gcounter.maelstrom.web;
 
+import com.google.common.primitives.Longs;
 import gcounter.lab.document.text.Html;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.run.RunDirectory;
@@ -7,6 +8,7 @@ import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.store.LiveLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -83,16 +85,29 @@ record SweepView(TestIndex store, Path directory) {
 
     private record Status(Entry.State state, String text) {}
 
-    /** Unless the sweep has failed, that is the worst verdict of a test, and the result. */
+    /** A sweep that has ended has the worst verdict of its tests, but it is not valid by a part of them. */
     private Status status() {
         String failure = StoreFiles.text(directory.resolve(RunDirectory.FAILURE));
         if (!failure.isEmpty()) {
             return new Status(Entry.State.FAILED, failure);
         }
+        if (isRunning()) {
+            return new Status(Entry.State.RUNNING, "");
+        }
         JsonNode results = LiveLog.parse(StoreFiles.text(directory.resolve("sweep.json")));
-        Optional<Verdict> worst = results.path("curves").valueStream().map(SweepView::verdict).reduce(Verdict::and);
-        String partial = results.path("partial").booleanValue(false) ? "Partial. " : "";
-        return new Status(worst.map(Entry.State::of).orElse(Entry.State.NO_RESULTS), partial + result(results));
+        boolean isPartial = results.path("partial").booleanValue(false);
+        Entry.State state = results.path("curves").valueStream().map(SweepView::verdict).reduce(Verdict::and)
+                .map(worst -> Entry.State.of(isPartial ? worst.and(Verdict.UNKNOWN) : worst))
+                .orElse(Entry.State.NO_RESULTS);
+        return new Status(state, (isPartial ? "Partial. " : "") + result(results));
+    }
+
+    /** A killed sweep leaves its file, and a later process may get its id. */
+    private boolean isRunning() {
+        Path file = directory.resolve(RunDirectory.PROCESS);
+        Instant written = Instant.ofEpochMilli(file.toFile().lastModified());
+        return Optional.ofNullable(Longs.tryParse(StoreFiles.text(file))).flatMap(ProcessHandle::of)
+                .flatMap(process -> process.info().startInstant()).filter(written::isAfter).isPresent();
     }
 
     private static Verdict verdict(JsonNode curve) {

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.web;
 
 import gcounter.lab.document.text.Html;
+import gcounter.maelstrom.console.LiveFile;
 import gcounter.maelstrom.store.LiveLog;
 import gcounter.maelstrom.store.StoredResults;
 import java.io.IOException;
@@ -19,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A cache of the tests in the store. It reads a test again only if the time stamp of its results has changed. For any
- * thread.
+ * A cache of the tests in the store. It reads a test again only while it runs, or if the time stamp of its results or
+ * its live file has changed. For any thread.
  */
 final class TestIndex {
     /** Directories of the store that are not workloads. */
@@ -35,7 +36,7 @@ final class TestIndex {
         this.root = root;
     }
 
-    /** A cached entry, with the time stamp of its results. */
+    /** A cached entry, with that time stamp. */
     private record Known(FileTime written, Path directory, Entry entry, double[] rates) {
     }
 
@@ -74,14 +75,15 @@ final class TestIndex {
     private Known look(Map<Path, Known> before, Path directory) {
         Known last = before.get(directory);
         Path results = StoredResults.file(directory);
-        FileTime written = written(results);
-        if (written != null) {
-            return last != null && written.equals(last.written) ? last
-                    : new Known(written, directory, Entry.ended(path(directory), results), null);
+        boolean hasResults = Files.exists(results);
+        FileTime written = written(hasResults ? results : directory.resolve(LiveFile.NAME));
+        boolean isUnchanged = last != null && written != null && written.equals(last.written);
+        if (isUnchanged && last.entry.state() != Entry.State.RUNNING) {
+            return last;
         }
-        boolean wasOver = last != null && last.written == null && last.entry.state() != Entry.State.RUNNING;
-        return wasOver && !LiveLog.isAlive(directory) ? last
-                : new Known(null, directory, Entry.unfinished(path(directory), directory), null);
+        String path = path(directory);
+        Entry entry = hasResults ? Entry.ended(path, results) : Entry.unfinished(path, directory);
+        return new Known(written, directory, entry, null);
     }
 
     private static FileTime written(Path file) {

@@ -184,7 +184,7 @@ public final class WebServer implements AutoCloseable {
         Query form = Query.of(new String(exchange.getRequestBody().readNBytes(LONGEST_FORM), StandardCharsets.UTF_8));
         String path = exchange.getRequestURI().getPath();
         if (!runPage.hasToken(form)) {
-            responder.failure(403, "This form has expired or comes from another site. Reload the page.");
+            responder.failure(403, "This form has expired or comes from another site. Open \"Start a test\" again.");
         } else if (path.equals("/cancel")) {
             runPage.cancel(form, responder);
         } else {

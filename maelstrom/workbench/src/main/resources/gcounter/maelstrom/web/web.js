@@ -40,12 +40,12 @@ const refresh = (() => {
     charts.set(place, {chart, data});
   });
 
-  // A page without that part says why, for example that the test was deleted.
+  // A page without that part says why, for example that the test was deleted. That may change too.
   const show = html => {
     const page = new DOMParser().parseFromString(html, "text/html");
     const wanted = page.getElementById("changing") ?? page.getElementById("main");
     const focused = document.activeElement;
-    part.toggleAttribute("data-follow", wanted.hasAttribute("data-follow"));
+    part.toggleAttribute("data-follow", !wanted.matches("#changing:not([data-follow])"));
     become(part, wanted);
     document.title = page.title;
     if (focused.isConnected && focused !== document.activeElement) {
@@ -57,25 +57,26 @@ const refresh = (() => {
 
   const refresh = async () => {
     const mine = ++asked;
-    try {
-      const reply = await fetch(location.href, {headers: {"If-None-Match": tag}, signal: AbortSignal.timeout(10000)});
-      const html = await reply.text();
-      if (mine === asked && reply.status !== 304) {
-        show(html);
-        tag = reply.headers.get("ETag") ?? "";
-      }
-      lost.hidden = true;
-    } catch {
-      lost.hidden = false;
+    const request = {headers: {"If-None-Match": tag}, signal: AbortSignal.timeout(10000)};
+    const reply = await fetch(location.href, request).catch(() => null);
+    const html = await reply?.text().catch(() => undefined);
+    lost.hidden = html !== undefined;
+    if (lost.hidden && mine === asked && reply.status !== 304) {
+      tag = reply.headers.get("ETag") ?? "";
+      show(html);
     }
   };
 
+  // The page of a long test is costly, so it asks less often, and leaves the processors to the test.
   const follow = async () => {
+    let took = 0;
     while (part.hasAttribute("data-follow")) {
-      await new Promise(resolve => setTimeout(resolve, 1000));
+      await new Promise(resolve => setTimeout(resolve, Math.min(Math.max(1000, 10 * took), 15000)));
+      const began = performance.now();
       if (!document.hidden) {
         await refresh();
       }
+      took = lost.hidden ? performance.now() - began : 0;
     }
   };
 
@@ -153,7 +154,12 @@ const refresh = (() => {
     ticked.clear();
     showTicks();
   });
-  addEventListener("popstate", refresh);
+  addEventListener("popstate", () => {
+    const query = new URLSearchParams(location.search);
+    form.q.value = query.get("q") ?? "";
+    form.state.value = query.get("state") ?? "";
+    refresh();
+  });
   addEventListener("keydown", event => {
     if (event.key === "/" && !event.target.closest("input, select, textarea")) {
       event.preventDefault();

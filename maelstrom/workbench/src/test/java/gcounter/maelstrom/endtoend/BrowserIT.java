@@ -237,12 +237,13 @@ class BrowserIT extends WorkbenchTest {
         start(Needs.program("cat").toString());
         browser.await(() -> browser.texts("code").size() == 2, "one that waits");
         start(Needs.program("true").toString());
-        assertThat(browser.one("[role=alert]").getText()).startsWith("One command is running");
+        assertThat(browser.one("[role=alert]").getText()).startsWith("Your command was not started");
         browser.one("section:nth-of-type(2) button").click();
         browser.await(() -> browser.all("section button").size() == 1, "only the first to be left");
         browser.one("section button").click();
         browser.await(() -> browser.all("section button").isEmpty(), "nothing to run any more");
-        assertThat(browser.texts("pre").toString()).contains("It was cancelled.");
+        assertThat(browser.texts("section")).singleElement().asString()
+                .contains(workbench.bin.toString(), "It was cancelled.");
         assertThat(directory.resolve("store/latest")).doesNotExist();
     }
 
@@ -255,17 +256,72 @@ class BrowserIT extends WorkbenchTest {
         browser.one("input[id='" + field + "']").sendKeys(text);
     }
 
+    /** Returns a node that shares nothing with the others, so that a test of two is not valid. */
+    private static String lonelyNode() {
+        Needs.program("python3");
+        return Path.of("../src/test/nodes/flawed.py").toAbsolutePath().toString();
+    }
+
+    private void startLonelyNodes(int seconds) {
+        fill("test--bin", lonelyNode());
+        fill("test--node-count", "2");
+        fill("test--rate", "50");
+        fill("test--time-limit", Integer.toString(seconds));
+        fill("test--recovery-time", "0");
+        fill("test--", "none");
+        browser.all("form.run button").getFirst().click();
+    }
+
+    @Test
+    void cancellingTheRunningCommandKeepsTheWaitingOneInSight() {
+        browser.open(url + "run");
+        startLonelyNodes(600);
+        browser.one("section button");
+        startLonelyNodes(601);
+        browser.await(() -> browser.all("section button").size() == 2, "one that waits");
+
+        browser.one("section button").click();
+
+        browser.await(() -> browser.texts(".card").toString().contains("/601 s"), "the progress of the second");
+    }
+
+    @Test
+    void aRefusedSweepShowsTheReason() throws Exception {
+        Files.createDirectories(directory.resolve("store/sweep/taken"));
+        browser.open(url + "run");
+        fill("sweep--bin", lonelyNode());
+        fill("sweep--name", "taken");
+
+        browser.all("form.run button").getLast().click();
+
+        awaitState("failed");
+        assertThat(browser.one(".verdict").getText()).contains("exists: go on with --resume");
+    }
+
+    /** As with {@code --again}, the directory holds no sweep for a moment. */
+    @Test
+    void aSweepsPageFollowsItThroughANewStart() throws Exception {
+        Path sweep = Files.createDirectories(directory.resolve("store/sweep/mine"));
+        Path grid = Files.writeString(sweep.resolve("grid.json"), "{}");
+        browser.open(url + "store/sweep/mine/");
+        Files.delete(grid);
+        browser.await(() -> browser.all(".verdict").isEmpty(), "a plain directory");
+
+        Files.writeString(grid, "{}");
+        Files.writeString(sweep.resolve(".pid"), Long.toString(ProcessHandle.current().pid()));
+
+        awaitState("running");
+    }
+
     @Test
     void theRunPageFollowsItsTestAndLeadsToTheResult() {
         browser.open(url + "run");
-        fill("test--bin", workbench.bin.toString());
-        fill("test--node-count", "1");
-        fill("test--time-limit", "5");
-        fill("test--recovery-time", "0");
-        fill("test--", "goes-down");
-        browser.all("form.run button").getFirst().click();
+        startLonelyNodes(600);
+        browser.await(() -> browser.texts(".card").toString().contains("/600 s"), "the test's progress");
+        browser.one("section button").click();
+        awaitState("no results");
 
-        browser.await(() -> browser.texts(".card").toString().contains("op/s"), "the test's progress");
+        startLonelyNodes(2);
         awaitState("not valid");
         browser.one(By.linkText("Open the result")).click();
 
@@ -283,7 +339,7 @@ class BrowserIT extends WorkbenchTest {
         browser.inTabs(1, () -> {
             browser.open(url + "run");
             browser.one("section button").click();
-            browser.await(() -> browser.texts("pre").toString().contains("cancelled"), "the end of the first");
+            browser.await(() -> browser.texts(".verdict").toString().contains("cancelled"), "the end of the first");
             start(Needs.program("cat").toString());
             browser.one("section button");
         });
@@ -311,7 +367,7 @@ class BrowserIT extends WorkbenchTest {
     }
 
     private int sweep(String... flags) {
-        List<String> arguments = new ArrayList<>(List.of("sweep", "--name", "mine", "--node-count", "1", "--rate", "50",
+        List<String> arguments = new ArrayList<>(List.of("sweep", "--name", "mine", "--rate", "50",
                 "--time-limit", "2", "--recovery-time", "0", "--bin"));
         arguments.addAll(List.of(flags));
         PrintWriter nowhere = new PrintWriter(new StringWriter());
@@ -323,7 +379,7 @@ class BrowserIT extends WorkbenchTest {
         Path broken = Files.createFile(directory.resolve("broken"));
         Path node = Programs.write(directory.resolve("node"),
                 "#!/bin/sh\n[ ! -e '" + broken + "' ] || exit 7\nexec '" + workbench.bin + "' correct\n");
-        assertThat(sweep(node.toString())).isEqualTo(255);
+        assertThat(sweep(node.toString(), "--node-count", "1")).isEqualTo(255);
 
         browser.open(url);
         assertThat(browser.texts(".runs td").toString()).contains("failed", "exit status 7 before it answered init");
@@ -332,21 +388,21 @@ class BrowserIT extends WorkbenchTest {
         assertThat(browser.one(".verdict").getText()).contains("0 of 1 done", "exit status 7 before it answered init");
 
         Files.delete(broken);
-        sweep(node.toString(), "--resume");
+        sweep(node.toString(), "--node-count", "1", "--resume");
         browser.await(() -> browser.texts(".verdict").toString().contains("1 of 1 done"), "the resumed sweep");
         assertThat(browser.texts(STATE)).doesNotContain("failed");
     }
 
     @Test
     void aTestOfASweepShowsItsVerdictItsCauseAndAMeasuredRate() {
-        assertThat(sweep(workbench.bin.toString(), "--", "goes-down")).isEqualTo(1);
+        assertThat(sweep(lonelyNode(), "--node-count", "2", "--", "none")).isEqualTo(1);
 
         browser.open(url + "store/sweep/mine/");
         browser.one(".runs a").click();
 
         browser.one(".chart canvas");
-        assertThat(browser.one(".verdict.invalid").getText()).contains("not valid", "Read ");
-        assertThat(browser.one("pre").getText()).contains("n0");
+        assertThat(browser.one(".verdict.invalid").getText()).contains("not valid", "final reads are wrong");
+        assertThat(browser.one("pre").getText()).contains("read_ok");
         List<String> first = browser.strings("""
                 const curve = JSON.parse(document.querySelector(".chart").dataset.curves).series[0];
                 return [String(curve.x[0] >= 1 || curve.x[0] >= 0.5 && curve.y[0] > 0)]""");

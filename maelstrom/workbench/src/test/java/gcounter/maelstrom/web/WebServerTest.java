@@ -156,6 +156,27 @@ class WebServerTest {
     }
 
     @Test
+    void aTestThatSeemedInterruptedShowsItsLaterEnd() throws Exception {
+        Files.setLastModifiedTime(live("{\"test\":{}}\n"), FileTime.from(Instant.now().minusSeconds(60)));
+        assertThat(get("test/g-counter/x").body()).contains("it was interrupted");
+
+        Files.setLastModifiedTime(live("{\"end\":\"Node died.\"}\n"), FileTime.from(Instant.now().minusSeconds(30)));
+
+        assertThat(get("test/g-counter/x").body()).contains("Node died.");
+    }
+
+    @Test
+    void aKilledSweepIsNeitherRunningNorValid() throws Exception {
+        storeSweep("", "{\"partial\": true, \"curves\": [{\"steps\": [{\"valid\": true}]}]}");
+        Path pid = Files.writeString(store.resolve("sweep/mine/.pid"), Long.toString(ProcessHandle.current().pid()));
+        assertThat(get("store/sweep/mine/").body()).contains("verdict running");
+
+        Files.setLastModifiedTime(pid, FileTime.from(Instant.EPOCH)); // so another process has had this id
+
+        assertThat(get("store/sweep/mine/").body()).contains("verdict unknown", "Partial.");
+    }
+
+    @Test
     void aTestThatCouldNotRunHasFailed() throws Exception {
         live("{\"test\":{}}\n{\"end\":\"Node n0 has <ended>.\"}\n");
 
