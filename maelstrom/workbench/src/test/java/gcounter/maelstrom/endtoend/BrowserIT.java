@@ -290,6 +290,7 @@ class BrowserIT extends WorkbenchTest {
         Files.createDirectories(directory.resolve("store/sweep/taken"));
         browser.open(url + "run");
         fill("sweep--bin", lonelyNode());
+        fill("sweep--rate", "50");
         fill("sweep--name", "taken");
 
         browser.all("form.run button").getLast().click();
