@@ -4,6 +4,7 @@ import gcounter.lab.document.text.Html;
 import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.run.TestProcess;
 import gcounter.maelstrom.store.TestDirectory;
+import gcounter.services.flags.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.util.Optional;
 /** A command that was started from the page. It waits, runs in a process of its own, and ends. For any thread. */
 final class Run {
     private static final int MOST_OUTPUT = 4000;
+    /** A process that a signal has ended has this exit status, plus the signal's number. */
+    private static final int SIGNALLED = 128;
 
     final long number;
     /** Identifies the form in the browser that has asked for it. */
@@ -73,8 +76,7 @@ final class Run {
             Files.createDirectories(log.getParent());
             Files.deleteIfExists(log);
             begin();
-            process.run(arguments, directory, log);
-            end(results().map(this::banner).orElseGet(() -> Entry.State.FAILED.banner(tail(output()))));
+            end(banner(process.run(arguments, directory, log)));
         } catch (InterruptedException _) {
             endCancelled();
         } catch (IOException e) {
@@ -82,8 +84,12 @@ final class Run {
         }
     }
 
-    private Html banner(Path results) {
-        return SweepView.isSweep(results) ? new SweepView(store, results).banner() : store.entry(results).banner();
+    private Html banner(int status) {
+        if (status > SIGNALLED && status < ExitStatus.BAD_ARGUMENTS) { // its files still look like a running test's
+            return Entry.State.FAILED.banner("It was ended by signal " + (status - SIGNALLED) + ".");
+        }
+        return results().map(found -> SweepView.isSweep(found) ? new SweepView(store, found).banner()
+                : store.entry(found).banner()).orElseGet(() -> Entry.State.FAILED.banner(tail(output())));
     }
 
     static String tail(String output) {
