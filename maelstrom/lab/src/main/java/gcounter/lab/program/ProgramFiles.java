@@ -81,7 +81,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         List<Path> paths = directories(usual, names);
         List<Path> beside = directories(List.of(directory), Modules.words(code));
         List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
-        List<Path> quoted = beside.stream().filter(one -> isQuoted(one.getFileName(), code)).toList();
+        List<Path> quoted = directories(List.of(directory, directory.resolve("..")), Modules.words(code)).stream()
+                .filter(one -> one.getNameCount() > 0 && isQuoted(one.getFileName(), code)).toList();
         List<Path> roots =
                 Stream.of(List.of(directory), paths, quoted, inherited).flatMap(List::stream).distinct().toList();
 

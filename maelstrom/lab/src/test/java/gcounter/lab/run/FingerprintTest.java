@@ -112,6 +112,7 @@ class FingerprintTest {
             start.ts     | import { add } from './counter.ts'                  | counter.ts
             Start.java   | class Start { Counter counter = new Counter() }     | Counter.java
             start.py     | path.insert(0, join(here, "src"));import tuning     | src/tuning.py
+            bin/start.py | path.append(join(here, "..", "lib"));import tuning  | lib/tuning.py
             start.js     | require("./config")                                 | config.json
             bin/start    | #!/usr/bin/ruby;require_relative "../lib/counter"   | lib/counter.rb
             start.py     | \"""A node;for plot\""";from app import main          | common/knobs.py
