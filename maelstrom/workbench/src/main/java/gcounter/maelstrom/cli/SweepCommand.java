@@ -235,7 +235,8 @@ final class SweepCommand implements Callable<Integer> {
 
     private int run(Grid grid, SweepDirectory store, Builds builds, Console console)
             throws IOException, InterruptedException, Revision.BuildException {
-        TestProcess workbench = new TestProcess("-D" + TestCommand.IN_A_SWEEP + "=true", Main.class.getName());
+        TestProcess workbench = new TestProcess("-D" + TestCommand.IN_A_SWEEP + "=true",
+                "-D" + TestDirectory.ANNOUNCES + "=false", Main.class.getName());
         SweepTests tests = new SweepTests(grid.built(builds), store, workbench,
                 test -> Main.testOptions(directory, test));
         Sweep sweep = new Sweep(tests, Launcher.WORKBENCH.portableCommand(typed().starting()), budget,

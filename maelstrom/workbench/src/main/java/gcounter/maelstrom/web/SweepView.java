@@ -95,7 +95,8 @@ record SweepView(TestIndex store, Path directory) {
             return new Status(Entry.State.RUNNING, "");
         }
         JsonNode results = LiveLog.parse(StoreFiles.text(directory.resolve("sweep.json")));
-        boolean isPartial = results.path("partial").booleanValue(false);
+        boolean wasKilled = Files.exists(directory.resolve(RunDirectory.PROCESS)); // perhaps while it added rounds
+        boolean isPartial = wasKilled || results.path("partial").booleanValue(false);
         Entry.State state = results.path("curves").valueStream().map(SweepView::verdict).reduce(Verdict::and)
                 .map(worst -> Entry.State.of(isPartial ? worst.and(Verdict.UNKNOWN) : worst))
                 .orElse(Entry.State.NO_RESULTS);

@@ -167,7 +167,7 @@ class WebServerTest {
 
     @Test
     void aKilledSweepIsNeitherRunningNorValid() throws Exception {
-        storeSweep("", "{\"partial\": true, \"curves\": [{\"steps\": [{\"valid\": true}]}]}");
+        storeSweep("", "{\"curves\": [{\"steps\": [{\"valid\": true}]}]}");
         Path pid = Files.writeString(store.resolve("sweep/mine/.pid"), Long.toString(ProcessHandle.current().pid()));
         assertThat(get("store/sweep/mine/").body()).contains("verdict running");
 
