@@ -121,12 +121,12 @@ class LoadIT {
 
             String page = Await.value("live figures", () -> get(web),
                     seen -> seen.contains(" op/s  ok ") || exit.isDone());
-            assertThat(page).contains("class=\"card\"", "counterd n0=" + wire.address());
+            assertThat(page).contains("class=\"card running\"", "counterd n0=" + wire.address());
             wire.heal();
 
             assertThat(exit.get()).as(out::toString).isZero();
             assertThat(err.toString()).contains("The counter stands at 0.");
-            assertThat(get(web)).doesNotContain("class=\"card\"").contains("<td class=\"state\">valid</td>");
+            assertThat(get(web)).doesNotContain("card running").contains("<td class=\"state\">valid</td>");
             JsonNode results = new ObjectMapper().readTree(stored(directory, "results.json").toFile());
             assertThat(results.at("/latency/add/p99").asDouble()).isPositive();
             assertThat(Files.readAllLines(stored(directory, "live.jsonl"))).last().isEqualTo("{\"end\":\"\"}");
