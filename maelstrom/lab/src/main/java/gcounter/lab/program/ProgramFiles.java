@@ -79,9 +79,10 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
         // A script may keep a directory in a variable, or change to it.
         List<Path> paths = directories(usual, names);
-        List<Path> beside = directories(List.of(directory), Modules.words(code));
+        Set<String> words = Modules.words(code);
+        List<Path> beside = directories(List.of(directory), words);
         List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
-        List<Path> quoted = directories(List.of(directory, directory.resolve("..")), Modules.words(code)).stream()
+        List<Path> quoted = directories(List.of(directory, directory.resolve("..")), words).stream()
                 .filter(one -> one.getNameCount() > 0 && isQuoted(one.getFileName(), code)).toList();
         List<Path> roots =
                 Stream.of(List.of(directory), paths, quoted, inherited).flatMap(List::stream).distinct().toList();

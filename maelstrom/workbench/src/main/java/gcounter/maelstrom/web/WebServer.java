@@ -149,8 +149,8 @@ public final class WebServer implements AutoCloseable {
             responder.redirect(files.test(found.toRealPath()));
         } else if (SweepView.isSweep(found)) {
             responder.page("Sweep " + found.getFileName(), Responder.followed(new SweepView(store, found).page(files)));
-        } else if (store.attempt(found).isPresent()) { // a test of a sweep
-            responder.redirect(store.attempt(found).orElseThrow().link());
+        } else if (store.attempt(found).orElse(null) instanceof Entry testOfSweep) {
+            responder.redirect(testOfSweep.link());
         } else if (Files.isDirectory(found)) {
             responder.page(rest, files.listing(found));
         } else {
