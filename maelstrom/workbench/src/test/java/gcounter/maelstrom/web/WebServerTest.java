@@ -166,6 +166,13 @@ class WebServerTest {
     }
 
     @Test
+    void aPartialSweepIsNotValid() throws Exception {
+        storeSweep("", "{\"partial\": true, \"curves\": [{\"steps\": [{\"valid\": true}]}]}");
+
+        assertThat(get("store/sweep/mine/").body()).contains("verdict unknown", "Partial.");
+    }
+
+    @Test
     void aKilledSweepIsNeitherRunningNorValid() throws Exception {
         storeSweep("", "{\"curves\": [{\"steps\": [{\"valid\": true}]}]}");
         Path pid = Files.writeString(store.resolve("sweep/mine/.pid"), Long.toString(ProcessHandle.current().pid()));
