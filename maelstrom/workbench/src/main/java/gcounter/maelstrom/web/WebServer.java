@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -149,10 +150,13 @@ public final class WebServer implements AutoCloseable {
             responder.redirect(files.test(found.toRealPath()));
         } else if (SweepView.isSweep(found)) {
             responder.page("Sweep " + found.getFileName(), Responder.followed(new SweepView(store, found).page(files)));
-        } else if (store.attempt(found).orElse(null) instanceof Entry testOfSweep) {
-            responder.redirect(testOfSweep.link());
         } else if (Files.isDirectory(found)) {
-            responder.page(rest, files.listing(found));
+            Optional<Entry> testOfSweep = store.attempt(found);
+            if (testOfSweep.isPresent()) {
+                responder.redirect(testOfSweep.get().link());
+            } else {
+                responder.page(rest, files.listing(found));
+            }
         } else {
             responder.file(found);
         }
