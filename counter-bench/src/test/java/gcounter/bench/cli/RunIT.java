@@ -71,7 +71,9 @@ class RunIT {
         // As if it had been interrupted after the first case.
         List<String> lines = Files.readAllLines(file);
         Files.write(file, List.of("[", lines.get(1).replaceFirst(",$", ""), "]"));
+        Path own = Files.writeString(Files.createDirectories(directory.resolve("plots")).resolve("mine.svg"), "Mine");
         assertThat(bench("resume", directory.toString())).as(err::toString).isZero();
+        assertThat(own).hasContent("Mine");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("[2/2] round 1").doesNotContain("[1/2]");
         assertThat(Results.read(file).scores()).hasSize(2)
                 .allMatch(score -> score.values(score.decisive()).forks() == 1);

@@ -1,5 +1,9 @@
 package gcounter.bench.tool.report;
 
+import static java.util.stream.Collectors.joining;
+
+import gcounter.bench.tool.catalog.Question;
+import gcounter.bench.tool.catalog.Questions;
 import gcounter.bench.tool.results.Axes;
 import gcounter.bench.tool.results.ComparedResults;
 import gcounter.bench.tool.results.Criteria;
@@ -20,7 +24,6 @@ import gcounter.lab.report.SummaryRows.Row;
 import gcounter.lab.report.TextRenderer;
 import gcounter.lab.run.RunDirectory;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +48,10 @@ public final class BenchReport {
     private static final String MARKDOWN = "report.md";
     private static final String PLOTS = "plots";
     public static final String COMPARISON_PAGE = "comparison.html";
+    private static final String RATIOS = "experiment";
+    private static final String SCORES = "scores-";
+    private static final Pattern PLOT_FILE = Pattern.compile(Stream.concat(Questions.ALL.stream().map(Question::id),
+            Stream.of(RATIOS, SCORES + "\\d+", Overview.ID + "(?:-narrow)?")).collect(joining("|", "(?:", ")\\.svg")));
 
     private final ComparedResults compared;
     private final List<ChartData> charts;
@@ -93,12 +101,12 @@ public final class BenchReport {
         return report;
     }
 
-    /** Returns the files that the report on a run may replace. Its results will decide the names of the plots. */
+    /** Returns the files that the report on a run may replace. Its results will decide which plots it has. */
     public static List<Path> filesIn(Path directory) throws IOException {
         List<Path> files = new ArrayList<>(Stream.of(PAGE, TEXT, MARKDOWN, JSON).map(directory::resolve).toList());
         if (Files.isDirectory(directory.resolve(PLOTS))) {
-            try (DirectoryStream<Path> plots = Files.newDirectoryStream(directory.resolve(PLOTS), "*.svg")) {
-                plots.forEach(files::add);
+            try (Stream<Path> plots = Files.list(directory.resolve(PLOTS))) {
+                plots.filter(plot -> PLOT_FILE.matcher(plot.getFileName().toString()).matches()).forEach(files::add);
             }
         }
         return files;
@@ -174,7 +182,7 @@ public final class BenchReport {
         List<Block> pictures = new ArrayList<>();
         variants.ratios().ifPresent(ratios -> {
             pictures.add(ratios);
-            plots.put("experiment", ratios.drawing());
+            plots.put(RATIOS, ratios.drawing());
         });
         method.busyMachine().ifPresent(blocks::add);
         if (!overview.isEmpty()) {
@@ -208,7 +216,7 @@ public final class BenchReport {
         add(new Block.Heading(plots.isEmpty() ? "All figures" : "Other figures"));
         String caption = ForkPlots.CAPTION;
         for (DotPlot plot : scores.plots()) {
-            plot("scores-" + (plots.size() + 1), plot, caption);
+            plot(SCORES + (plots.size() + 1), plot, caption);
             caption = "";
         }
         if (scores.hasRows()) {

@@ -15,12 +15,13 @@ import java.util.Map;
  * @param directory holds the ledger
  */
 public record OwnFiles(Path directory) {
-    public static final String OTHER_DIRECTORY = "choose another directory with --out";
+    /** A run that has measured also ends here, and it can't change its directory any more. */
+    private static final String ELSEWHERE = "let 'bench report' or 'bench compare' write it elsewhere, with --out";
 
     /** Writes all files, or none if one of them must not be replaced. */
     public void write(Map<Path, String> texts) throws IOException {
         ReportLedger ledger = new ReportLedger(directory);
-        ledger.requireReplaceable(texts.keySet(), OTHER_DIRECTORY);
+        ledger.requireReplaceable(texts.keySet(), ELSEWHERE);
         ledger.enter(texts);
         for (Map.Entry<Path, String> text : texts.entrySet()) {
             Path file = text.getKey();

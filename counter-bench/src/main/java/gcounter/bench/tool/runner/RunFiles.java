@@ -27,6 +27,7 @@ import org.openjdk.jmh.runner.options.Options;
  */
 public record RunFiles(RunDirectory directory, Options jmh) {
     private static final String LOG = "jmh.log";
+    private static final String OTHER_DIRECTORY = "choose another directory with --out";
 
     /**
      * Refuses names that a new run needs.
@@ -36,8 +37,8 @@ public record RunFiles(RunDirectory directory, Options jmh) {
     public static void requireAbsent(List<Path> files) {
         for (Path file : files) {
             if (Files.exists(file)) {
-                throw new InvalidOptionException(file + " exists, and a new run needs that name; move it away, or"
-                        + " choose another directory with --out");
+                throw new InvalidOptionException(file + " exists, and a new run needs that name; move it away, or "
+                        + OTHER_DIRECTORY);
             }
         }
     }
@@ -53,7 +54,7 @@ public record RunFiles(RunDirectory directory, Options jmh) {
         }
         ReportLedger ledger = new ReportLedger(directory.path());
         ledger.requireReplaceable(BenchReport.filesIn(directory.path()),
-                directory.isResumed() ? "" : OwnFiles.OTHER_DIRECTORY);
+                directory.isResumed() ? "" : OTHER_DIRECTORY);
         Path export = export().orElse(null);
         boolean isTaken = export != null && ReportLedger.hasContent(export);
         if (isTaken && !(directory.isResumed() && ledger.isUnedited(export))) {
