@@ -60,7 +60,6 @@ class SeriesComparisonTest {
         assertThat(answer()).containsExactly(
                 "rate | variant | quantity | ratio | rounds",
                 "At 1,000/s | now against before | CPU per operation | 1.20× (1.20 to 1.20), worse | 3",
-                "At 1,000/s | now against before | throughput | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | median latency of adds | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | 99th percentile latency of adds | 1.00× (1.00 to 1.00), equal | 3",
                 "At 1,000/s | now against before | messages per operation | 1.00× (1.00 to 1.00), equal | 3",
