@@ -112,8 +112,9 @@ public final class SweepReport {
         Stream.of(warnings, answers.findings().remarks()).flatMap(List::stream).map(Block.Paragraph::new)
                 .forEach(blocks::add);
         answers.sentences().forEach(sentence -> blocks.add(new Block.Lead(sentence)));
-        new SweepDirectory(directory).run().earlier()
-                .ifPresent(run -> run.description().forEach(line -> blocks.add(new Block.Footnote(line))));
+        new SweepDirectory(directory).run().earlier().stream()
+                .flatMap(run -> Stream.concat(run.variantDescriptions().stream(), run.description().stream()))
+                .map(Block.Footnote::new).forEach(blocks::add);
         blocks.add(new Block.ShellCommand(command));
         return blocks;
     }

@@ -160,6 +160,7 @@ class SweepIT {
         assertThat(sweep("--name", "variants", "--rate", "100", "--java-opts", "small=-Xmx32m", "--profile", "cpu",
                 "--", "correct")).isZero();
         Path sweep = directory.resolve("store/sweep/variants");
+        assertThat(sweep.resolve("report.md")).content().containsPattern("small: .*JVM options -Xmx32m");
         assertThat(out.toString()).contains("small against now", "Differential flame graph: ")
                 .doesNotContain("Where there is no verdict")
                 .containsOnlyOnce("Can't tell from one round whether the variants differ: add --resume");
