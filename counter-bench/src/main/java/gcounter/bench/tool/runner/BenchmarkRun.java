@@ -113,7 +113,7 @@ public final class BenchmarkRun {
 
     private void requireNoChange(boolean isSameProgram) throws ExperimentException {
         List<String> changes = new ArrayList<>(directory.changes(environment(List.of())));
-        if (!isSameProgram) {
+        if (!isSameProgram && changes.isEmpty()) {
             directory.programChange(programs).ifPresent(changes::add);
         }
         if (Files.exists(file) && !changes.isEmpty()) {
@@ -129,7 +129,7 @@ public final class BenchmarkRun {
         for (Trial one : trials) {
             BuiltVariant variant = one.variant();
             String options = variant.jvm().options();
-            all = all.withOptionFiles(one.isWholeNode() ? JvmOptions.ofANode(options) : options);
+            all = all.withJvm(one.isWholeNode() ? JvmOptions.ofANode(options) : options);
             if (one.isWholeNode()) {
                 all = all.with(variant.counter() == null ? "" : variant.name(), one.node().program());
             } else if (variant.counter() != null) {

@@ -1,7 +1,5 @@
 package gcounter.lab.program;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
 /**
  * The files of a program: the executable and, for a script, the files and {@link Modules} that it names, such as
@@ -27,7 +24,6 @@ import java.util.zip.ZipFile;
  * {@link ScriptOutput} don't count. Immutable.
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
-    private static final int DIGITS = 16;
     private static final int LEVELS = 4;
     private static final int LARGEST_SCRIPT = 1 << 16;
     /** The jar of a module, as the launchers name it. */
@@ -42,11 +38,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
             "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java"
             + "|.*/\\."); // the start of sed's s/.*/
     private static final Pattern SETTINGS = Pattern.compile(".*\\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)");
-    /** These entries name the commit and the sources, and many edits leave the program unchanged. */
-    private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
-    /** A path, without the variable that it may begin with. */
+    /** A path, and the variable that it may begin with. */
     private static final Pattern NAME = Pattern.compile(
-            "(?:\\$\\{?\\w+}?/)?((?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+)");
+            "(?:\\$\\{?(?<variable>\\w+)}?\"?/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+)");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
 
@@ -72,10 +66,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
         String code = COMMENT.matcher(script(script)).replaceAll("${string}");
         String inputs = ScriptOutput.remove(code);
-        List<String> names = NAME.matcher(inputs).results().map(match -> match.group(1)).distinct()
-                .filter(name -> !NO_PART.matcher(name).matches()).flatMap(ProgramFiles::spellings).toList();
         Path directory = script.toAbsolutePath().getParent();
         List<Path> usual = usualPlaces(directory);
+        List<String> names = NAME.matcher(inputs).results()
+                .filter(name -> !NO_PART.matcher(name.group("path")).matches())
+                .map(name -> expand(name, code, usual)).distinct().flatMap(ProgramFiles::spellings).toList();
 
         // A script may keep a directory in a variable, or change to it.
         List<Path> paths = directories(usual, names);
@@ -100,6 +95,20 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
                 addNamed(files, file, roots);
             }
         }
+    }
+
+    /** Returns a path within the directory that its variable holds, if that is known and has such a file. */
+    private static String expand(MatchResult name, String code, List<Path> usual) {
+        String variable = name.group("variable");
+        String path = name.group("path");
+        if (variable == null) {
+            return path;
+        }
+        Stream<String> inherited = Stream.ofNullable(System.getenv(variable)).filter(value -> value.startsWith("/"));
+        Stream<String> assigned = Pattern.compile("\\b" + variable + "=.*").matcher(code).results()
+                .flatMap(line -> NAME.matcher(line.group().replace(":-", " ")).results()).map(one -> one.group("path"));
+        return Stream.concat(inherited, assigned).flatMap(value -> find(usual, value + "/" + path).stream())
+                .findFirst().map(Path::toString).orElse(path);
     }
 
     private static Path target(Path link) {
@@ -171,28 +180,6 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
     /** A hash of the contents of the readable files. It does not depend on the program's directory. */
     public String hash() {
-        return hash(files);
-    }
-
-    public static String hash(Collection<Path> files) {
-        Hasher digest = Hashing.sha256().newHasher();
-        try {
-            for (Path file : files.stream().filter(Files::isReadable).toList()) {
-                digest(file, digest);
-            }
-            return digest.hash().toString().substring(0, DIGITS);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void digest(Path file, Hasher digest) throws IOException {
-        try (ZipFile jar = new ZipFile(file.toFile())) {
-            jar.stream().filter(entry -> !ORIGIN.matcher(entry.getName()).matches())
-                    .map(entry -> entry.getName() + " " + entry.getCrc() + "\n").sorted()
-                    .forEach(entry -> digest.putString(entry, StandardCharsets.UTF_8));
-        } catch (ZipException _) { // not a jar
-            digest.putBytes(Files.readAllBytes(file));
-        }
+        return FileHashes.of(files);
     }
 }

@@ -1,11 +1,16 @@
 package gcounter.lab.run;
 
 import com.google.common.collect.Maps;
+import gcounter.lab.program.FileHashes;
 import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.Modules;
 import gcounter.lab.program.ProgramFiles;
+import gcounter.lab.program.ProgramVariables;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,21 +19,42 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The programs of a run as they were at its start: a hash of each of their files and {@link Modules}. It decides what
- * "the same program" means, during a run and when it is resumed. A jar counts by its classes and resources, so one of
- * ours stays the same as long as its sources do, whatever the commit. Immutable.
+ * The programs of a run as they were at its start: the {@link FileHashes} of their files and {@link Modules}, and their
+ * {@link ProgramVariables}. It decides what "the same program" means, during a run and when it is resumed. Immutable.
  */
 public final class Fingerprint {
-    public static final Fingerprint NONE = new Fingerprint(Map.of());
+    public static final Fingerprint NONE = under(System.getenv());
 
-    /** By a name that does not depend on the program's directory, because each build of a revision has its own. */
-    private final Map<String, Part> parts;
+    private final ProgramVariables environment;
+    private final Map<Use, Part> parts;
+    private final Map<String, String> variables;
+
+    /**
+     * @param name does not depend on the program's directory, because each build of a revision has its own
+     * @param side follows each name
+     */
+    private record Use(Path file, String name, String side) {}
 
     /** @param isNamed false for a module that the program merely could import */
-    private record Part(Path file, String hash, boolean isNamed) {}
+    private record Part(String quickHash, Map<String, String> bySource, boolean isNamed) {
+        static Part of(Use use, boolean isNamed) {
+            return new Part(FileHashes.of(List.of(use.file)), FileHashes.bySource(use.file, use.name), isNamed);
+        }
 
-    private Fingerprint(Map<String, Part> parts) {
+        boolean matches(Use use) {
+            return quickHash.equals(FileHashes.of(List.of(use.file)))
+                    || bySource.equals(FileHashes.bySource(use.file, use.name));
+        }
+    }
+
+    private Fingerprint(ProgramVariables environment, Map<Use, Part> parts, Map<String, String> variables) {
+        this.environment = environment;
         this.parts = parts;
+        this.variables = variables;
+    }
+
+    static Fingerprint under(Map<String, String> environment) {
+        return new Fingerprint(new ProgramVariables(environment), Map.of(), Map.of());
     }
 
     /** @param side the variant that runs the program; empty if the run has no other */
@@ -37,46 +63,60 @@ public final class Fingerprint {
         Set<Path> all = new TreeSet<>(named);
         named.forEach(file -> all.addAll(Modules.beside(file)));
         Path directory = program.toAbsolutePath().getParent();
-        Map<String, Part> more = new TreeMap<>(parts);
+        Map<Use, Part> more = new LinkedHashMap<>(parts);
         for (Path file : all) {
-            String name = directory.relativize(file) + (side.isEmpty() ? "" : " of " + side);
-            more.computeIfAbsent(name, _ -> new Part(file, hash(file), named.contains(file)));
+            Use use = new Use(file, directory.relativize(file).toString(), side.isEmpty() ? "" : " of " + side);
+            more.computeIfAbsent(use, _ -> Part.of(use, named.contains(file)));
         }
-        return new Fingerprint(more);
+        return with(more, named.stream().map(environment::namedIn).flatMap(List::stream).distinct().toList());
     }
 
-    /** Adds the files that the options of a JVM name. */
-    public Fingerprint withOptionFiles(String options) {
-        Map<String, Part> more = new TreeMap<>(parts);
-        JvmOptions.files(options).forEach(file -> more.put(file.toString(), new Part(file, hash(file), true)));
-        return new Fingerprint(more);
+    /** Adds the files that the options of a JVM name, and the variables that every JVM reads. */
+    public Fingerprint withJvm(String options) {
+        Map<Use, Part> more = new LinkedHashMap<>(parts);
+        for (Path file : JvmOptions.files(options)) {
+            more.computeIfAbsent(new Use(file, file.toString(), ""), use -> Part.of(use, true));
+        }
+        return with(more, JvmOptions.JAVA_VARIABLES);
+    }
+
+    private Fingerprint with(Map<Use, Part> allParts, List<String> moreVariables) {
+        Map<String, String> allVariables = new HashMap<>(environment.hashes(moreVariables));
+        allVariables.putAll(variables);
+        return new Fingerprint(environment, allParts, allVariables);
     }
 
     /** Leaves out the files that are not code, because a node may write them in a way that its text does not show. */
     public Fingerprint onlyCode() {
-        return new Fingerprint(new TreeMap<>(Maps.filterValues(parts, part -> mayRun(part.file))));
+        return with(new LinkedHashMap<>(Maps.filterKeys(parts, use -> mayRun(use.file))), List.of());
     }
 
     private static boolean mayRun(Path file) {
         return ProgramFiles.isCode(file) || Files.isExecutable(file) || file.toString().endsWith(".class");
     }
 
-    private static String hash(Path file) {
-        return ProgramFiles.hash(List.of(file));
+    /** Returns the hashes by the names of their files and variables, for the record of a run. */
+    public Map<String, String> hashes() {
+        return hashes(parts);
     }
 
-    /** Returns the hashes by the names of their files, for the record of a run. */
-    public Map<String, String> hashes() {
-        return new TreeMap<>(Maps.transformValues(parts, Part::hash));
+    /** Two jars may have the same source, and two programs a file of the same name. */
+    private Map<String, String> hashes(Map<Use, Part> some) {
+        Map<String, Set<String>> byName = new HashMap<>();
+        some.forEach((use, part) -> part.bySource.forEach((name, hash) ->
+                byName.computeIfAbsent(name + use.side, _ -> new LinkedHashSet<>()).add(hash)));
+        Map<String, String> hashes = new TreeMap<>(variables);
+        byName.forEach((name, all) -> hashes.put(name, String.join(" ", all)));
+        return hashes;
     }
 
     /**
-     * Returns the names of the files that differ from a record. A new module is no change, because an unchanged
-     * program does not import it.
+     * Returns the names of the files and variables that differ from a record. A new module is no change, because an
+     * unchanged program does not import it.
      */
     public List<String> changesSince(Map<String, String> recorded) {
         Set<String> names = new TreeSet<>(recorded.keySet());
-        names.addAll(Maps.filterValues(parts, Part::isNamed).keySet());
+        names.addAll(hashes(Maps.filterValues(parts, Part::isNamed)).keySet());
         Map<String, String> now = hashes();
         return names.stream().filter(name -> !Objects.equals(now.get(name), recorded.get(name))).toList();
     }
@@ -89,10 +129,10 @@ public final class Fingerprint {
      * @throws ExperimentException if a file has changed
      */
     public void requireUnchanged(String advice) throws ExperimentException {
-        for (Part part : parts.values()) {
-            if (part.isNamed && !part.hash.equals(hash(part.file))) {
-                throw new ExperimentException(part.file + " has changed during the run, so further rounds would"
-                        + " measure another program. " + advice);
+        for (Map.Entry<Use, Part> part : parts.entrySet()) {
+            if (part.getValue().isNamed && !part.getValue().matches(part.getKey())) {
+                throw new ExperimentException(part.getKey().file + " has changed during the run, so further rounds"
+                        + " would measure another program. " + advice);
             }
         }
     }

@@ -7,16 +7,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FingerprintTest {
+    private static final Fingerprint NONE = Fingerprint.under(Map.of());
+
     @TempDir
     private Path directory;
 
@@ -37,7 +44,7 @@ class FingerprintTest {
         write("a/b/c/d/e/bin/launcher", "#!/bin/sh\n# See doc/notes.md\nexec java -jar $home/lib/node.jar\n");
         Path wrapper = write("a/b/c/d/e/wrapper", "#!/bin/sh\n./a.out </proc/uptime | " + write("far/away.py", "first")
                 + " | \"$(dirname \"$0\")\"/bin/launcher 2>node.log\n");
-        Fingerprint fingerprint = Fingerprint.NONE.with("", wrapper);
+        Fingerprint fingerprint = NONE.with("", wrapper);
 
         Path file = write(changed, "second");
         Throwable failure = catchThrowable(() -> fingerprint.requireUnchanged("Start again."));
@@ -64,11 +71,11 @@ class FingerprintTest {
                 import logic, lib.inner.deep
                 open("settings.json")
                 """);
-        Map<String, String> recorded = Fingerprint.NONE.with("", node).hashes();
+        Map<String, String> recorded = NONE.with("", node).hashes();
 
         Files.writeString(directory.resolve(changed), "# more", StandardOpenOption.APPEND);
 
-        assertThat(Fingerprint.NONE.with("", node).changesSince(recorded))
+        assertThat(NONE.with("", node).changesSince(recorded))
                 .isEqualTo(counts ? List.of(changed) : List.of());
     }
 
@@ -78,11 +85,11 @@ class FingerprintTest {
         Path node = write("node", script);
         write("main.py", "import logic");
         write("logic.py", "first");
-        Map<String, String> recorded = Fingerprint.NONE.with("now", node).hashes();
+        Map<String, String> recorded = NONE.with("now", node).hashes();
 
         write("logic.py", "second");
 
-        assertThat(Fingerprint.NONE.with("now", node).changesSince(recorded)).containsExactly("logic.py of now");
+        assertThat(NONE.with("now", node).changesSince(recorded)).containsExactly("logic.py of now");
     }
 
     @ParameterizedTest
@@ -96,7 +103,7 @@ class FingerprintTest {
         }
         Path wrapper = write("a/b/c/d/wrapper",
                 "#!/bin/sh\nTOP=" + directory.resolve("far/py") + "\nsed 's/.*/&/' | python3 \"$TOP/node.py\"");
-        Fingerprint fingerprint = Fingerprint.NONE.with("", wrapper);
+        Fingerprint fingerprint = NONE.with("", wrapper);
 
         write(changed, "second");
 
@@ -122,7 +129,7 @@ class FingerprintTest {
         write("app/main.py", "from common import knobs");
         write(reached, "first");
         List<Path> plots = List.of(write("bin/plot.js", "first"), write("plot.py", "first"));
-        Fingerprint fingerprint = Fingerprint.NONE.with("", program);
+        Fingerprint fingerprint = NONE.with("", program);
 
         for (Path plot : plots) {
             Files.writeString(plot, "second");
@@ -164,7 +171,7 @@ class FingerprintTest {
             write(file, "first");
         }
 
-        assertThat(Fingerprint.NONE.with("", program).hashes()).containsOnlyKeys(name, read);
+        assertThat(NONE.with("", program).hashes()).containsOnlyKeys(name, read);
     }
 
     @Test
@@ -174,39 +181,126 @@ class FingerprintTest {
         write("node.py", "first");
         assertThat(write("bin/node", "first").toFile().setExecutable(true)).isTrue();
 
-        assertThat(Fingerprint.NONE.with("", wrapper).onlyCode().hashes())
+        assertThat(NONE.with("", wrapper).onlyCode().hashes())
                 .containsOnlyKeys("start", "bin/node", "node.py");
     }
 
     @Test
     void aFileOfOptionsIsAPartOfTheProgram() throws IOException {
         Path options = write("options", "-Xss1m");
-        Map<String, String> recorded = Fingerprint.NONE.withOptionFiles("-ea @" + options).hashes();
+        Map<String, String> recorded = NONE.withJvm("-ea @" + options).hashes();
 
         write("options", "-Xint");
 
-        assertThat(Fingerprint.NONE.withOptionFiles("-ea @" + options).changesSince(recorded))
+        assertThat(NONE.withJvm("-ea @" + options).changesSince(recorded))
                 .containsExactly(options.toString());
     }
 
     @Test
     void aNewFileCountsOnlyIfTheScriptNamesIt() throws IOException {
         Path node = write("node.py", "#!/usr/bin/python3\nopen('settings.json')");
-        Map<String, String> recorded = Fingerprint.NONE.with("", node).hashes();
+        Map<String, String> recorded = NONE.with("", node).hashes();
 
         write("plot.py", "first");
         write("settings.json", "first");
 
-        assertThat(Fingerprint.NONE.with("", node).changesSince(recorded)).containsExactly("settings.json");
+        assertThat(NONE.with("", node).changesSince(recorded)).containsExactly("settings.json");
     }
 
     @Test
     void aJarIsTheSameAnywhereIfItsClassesAre() throws IOException {
-        Map<String, String> recorded = Fingerprint.NONE.with("", jar("a", "node.1.cksum", "Node.class")).hashes();
+        Map<String, String> recorded = NONE.with("", jar("a", "node.1.cksum", "Node.class")).hashes();
 
-        assertThat(Fingerprint.NONE.with("", jar("b", "node.2.cksum", "Node.class")).changesSince(recorded)).isEmpty();
-        assertThat(Fingerprint.NONE.with("", jar("c", "node.1.cksum", "Other.class")).changesSince(recorded))
+        assertThat(NONE.with("", jar("b", "node.2.cksum", "Node.class")).changesSince(recorded)).isEmpty();
+        assertThat(NONE.with("", jar("c", "node.1.cksum", "Other.class")).changesSince(recorded))
                 .containsExactly("counterd-app.jar");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            class Lane { int size() { return 1; } } | class Lane {~// one~int size() {~return 1; } } |
+            class Lane { Runnable task = () -> { }; } | class Lane {~~Runnable task = () -> {~}; } |
+            class Lane { int size() { return 1; } } | class Lane { int size() { return 2; } } | Lane
+            class Lane { class Inner { int size = 1; } } | class Lane { class Inner { int size = 2; } } | Lane
+            class Lane { } | class Lane { } class Ring { } | Ring
+            """)
+    void aJarOfOursNamesTheSourceWhoseCodeHasChanged(String before, String after, String changed) throws IOException {
+        Fingerprint first = NONE.with("now", compile(before));
+
+        Fingerprint second = NONE.with("now", compile(after));
+
+        assertThat(second.changesSince(first.hashes()))
+                .isEqualTo(changed == null ? List.of() : List.of("gcounter/node/" + changed + ".java of now"));
+        assertThat(catchThrowable(() -> first.requireUnchanged("")) == null).isEqualTo(changed == null);
+    }
+
+    private Path compile(String code) throws IOException {
+        Path source = write("Lane.java", "package gcounter.node; " + code.replace('~', '\n'));
+        Path classes = Files.createTempDirectory(directory, "classes");
+        Path jar = directory.resolve("node.jar");
+        run("javac", "-g", "-proc:none", "-d", classes.toString(), source.toString());
+        run("jar", "cf", jar.toString(), "-C", classes.toString(), ".");
+        return jar;
+    }
+
+    private static void run(String tool, String... arguments) {
+        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments)).isZero();
+    }
+
+    @Test
+    void watchesTwoProgramsOfTheSameName() throws IOException {
+        Path one = write("a/node.py", "first");
+        Path other = write("b/node.py", "first");
+        Fingerprint first = NONE.with("", one).with("", other);
+
+        write("b/node.py", "second");
+
+        assertThat(NONE.with("", one).with("", other).changesSince(first.hashes())).containsExactly("node.py");
+        assertThat(catchThrowable(() -> first.requireUnchanged(""))).hasMessageStartingWith(other + " has");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DELAY, 5, true", "DELAY, '', true", "BATCH, 1, true", "JAVA_TOOL_OPTIONS, -Dsize=2, true",
+        "DELAY, 1, false", "DEL, 5, false", "EDITOR, vi, false", "PATH, /opt/bin, false", "PWD, /opt, false"})
+    void aVariableCountsIfTheProgramNamesIt(String name, String value, boolean counts) throws IOException {
+        Path node = write("node.py", "os.environ['DELAY'], os.environ['PATH'], os.environ['PWD'], './helper.bin'");
+        assertThat(write("helper.bin", "\0SIZEBATCHMODE\0").toFile().setExecutable(true)).isTrue();
+        Map<String, String> variables = new HashMap<>(Map.of("DELAY", "1", "JAVA_TOOL_OPTIONS", "-Dsize=1",
+                "XDG_CACHE_HOME", directory.resolve("cache").toString()));
+        Map<String, String> recorded = Fingerprint.under(variables).with("", node).withJvm("").hashes();
+
+        variables.put(name, value);
+
+        assertThat(Fingerprint.under(variables).with("", node).withJvm("").changesSince(recorded))
+                .isEqualTo(counts ? List.of("$" + name) : List.of());
+    }
+
+    /** Whoever lacks the key gets another hash for the right guess. */
+    @Test
+    void theHashOfAVariableNeedsAKeyThatOnlyItsUserCanRead() throws IOException {
+        Path node = write("node.py", "os.environ['PIN']");
+        write("file", "no directory");
+
+        List<String> hashes = Stream.of("mine", "mine", "theirs", "file", "file")
+                .map(cache -> Map.of("PIN", "1234", "XDG_CACHE_HOME", directory.resolve(cache).toString()))
+                .map(variables -> Fingerprint.under(variables).with("", node).hashes().get("$PIN")).toList();
+
+        assertThat(hashes.get(1)).isEqualTo(hashes.getFirst());
+        assertThat(hashes.subList(1, hashes.size())).doesNotHaveDuplicates();
+        assertThat(Files.getPosixFilePermissions(directory.resolve("mine/gcounter/key")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OTHER=%s", "export OTHER=\"%s\"", "OTHER=${OTHER:-%s}",
+        "OTHER=$(dirname \"$0\")/../far/other"})
+    void findsAProgramInTheDirectoryThatAVariableHolds(String assignment) throws IOException {
+        write("clone/bin/counter", "first");
+        Path other = write("far/other/bin/counter", "first").getParent().getParent();
+        Path wrapper = write("clone/wrapper",
+                "#!/bin/sh\n" + assignment.formatted(other) + "\nexec \"$OTHER/bin/counter\"");
+
+        assertThat(NONE.with("", wrapper).hashes()).containsOnlyKeys("wrapper", "../far/other/bin/counter");
     }
 
     private Path jar(String build, String checksum, String entry) throws IOException {
@@ -225,7 +319,7 @@ class FingerprintTest {
         write("total", "first");
         Path wrapper = write("pinned", "#!/bin/sh\nexec taskset -c 0 \"" + path + "\" --file \"$here/total\"");
 
-        assertThat(Fingerprint.NONE.with("", wrapper).hashes()).containsOnlyKeys("pinned", "counter");
+        assertThat(NONE.with("", wrapper).hashes()).containsOnlyKeys("pinned", "counter");
     }
 
     @Test
@@ -234,7 +328,7 @@ class FingerprintTest {
         Path launcher = write("far/away/launcher", "#!/bin/sh\n. \"$home/library.sh\"");
         Path link = Files.createSymbolicLink(directory.resolve("mine"), launcher);
 
-        assertThat(Fingerprint.NONE.with("", link).hashes()).containsKey("far/away/library.sh");
+        assertThat(NONE.with("", link).hashes()).containsKey("far/away/library.sh");
     }
 
     @Test
@@ -243,6 +337,6 @@ class FingerprintTest {
         write("old/wire.py", "first");
         Path node = write("node.py", "import wire\nold = 0");
 
-        assertThat(Fingerprint.NONE.with("", node).hashes()).containsOnlyKeys("node.py", "wire.py");
+        assertThat(NONE.with("", node).hashes()).containsOnlyKeys("node.py", "wire.py");
     }
 }

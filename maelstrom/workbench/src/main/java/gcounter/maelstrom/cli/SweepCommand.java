@@ -115,7 +115,7 @@ final class SweepCommand implements Callable<Integer> {
     @Option(names = "--resume",
             description = "Go on with the sweep that --name names, or else with the newest one that had these flags, "
                 + "and keep its tests. --repeat and --budget may differ. Refuses if the program, the JDK, the "
-                + "machine or a variable such as JAVA_TOOL_OPTIONS has changed. Default: a new sweep")
+                + "machine or a variable that the node reads has changed. Default: a new sweep")
     private boolean resume;
 
     @Option(names = "--same-program", description = RunDirectory.SAME_PROGRAM_HELP)

@@ -117,7 +117,7 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
             for (Path file : Stream.concat(Stream.of(one.bin()), inputs).toList()) {
                 programs = programs.with(areSeveral ? side : "", file);
             }
-            programs = programs.withOptionFiles(JvmOptions.ofANode(one.variant().options()));
+            programs = programs.withJvm(JvmOptions.ofANode(one.variant().options()));
         }
         return programs;
     }
