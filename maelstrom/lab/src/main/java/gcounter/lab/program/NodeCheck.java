@@ -63,7 +63,7 @@ public final class NodeCheck {
         try {
             String listing = listFlags(program, jvm, directory);
             boolean isLost = isWrapper && !FLAG.matcher(listing).find();
-            return isLost ? Optional.of(program + NOT_PASSED_ON) : unreadFlag(jvm.options(), listing, files);
+            return isLost ? Optional.of(program + NOT_PASSED_ON) : unreadFlag(jvm.options(), listing);
         } catch (Command.Failed e) {
             boolean isTheirFault = !jvm.options().isEmpty() && starts(program, new NodeJvm(jvm.jdk(), ""), directory);
             String refusal = program.getFileName() + " can't start in " + directory + " with " + jvm.options() + ": "
@@ -95,7 +95,7 @@ public final class NodeCheck {
     }
 
     /** @param listing the output of {@code -XX:+PrintFlagsFinal} */
-    private static Optional<String> unreadFlag(String options, String listing, ProgramFiles files) {
+    private static Optional<String> unreadFlag(String options, String listing) {
         Map<String, String> values = new HashMap<>();
         Set<String> ofC2 = new HashSet<>();
         for (MatchResult flag : FLAG.matcher(listing).results().toList()) {
@@ -107,12 +107,9 @@ public final class NodeCheck {
         if ("4".equals(values.get("TieredStopAtLevel"))) {
             return Optional.empty();
         }
-        String setting = JvmOptions.LAUNCHER_VARIABLE + "=";
-        String remedy = files.wrapsOurLauncher() && files.script().contains(setting)
-                ? "add " + WITH_C2 + " to " + JvmOptions.LAUNCHER_VARIABLE + " in " + files.program()
-                : "put " + setting + WITH_C2 + " before the command";
         return JvmOptions.parse(Stream.of(options)).stream().map(JvmOption::name).filter(ofC2::contains).findFirst()
                 .map(flag -> flag + " has no effect, because only the optimising compiler reads it, and the node runs"
-                        + " without that compiler. To turn it on for both sides, " + remedy);
+                        + " without that compiler. To turn it on for both sides, put COUNTER_JAVA_OPTS=" + WITH_C2
+                        + " before the command. If a wrapper sets that variable, add the flag there");
     }
 }

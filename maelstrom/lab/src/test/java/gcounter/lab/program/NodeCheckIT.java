@@ -61,10 +61,8 @@ class NodeCheckIT {
 
         assertThat(flags).contains("-XX:MaxHeapSize=536870912", "-XX:+UseParallelGC");
         assertThat(flags.contains("-XX:ThreadStackSize=2048")).isEqualTo(!assignment.isEmpty());
-        String refusal =
-                NodeCheck.uselessOptions(wrapper, new NodeJvm(null, "-XX:-DoEscapeAnalysis"), directory).orElseThrow();
-        assertThat(refusal).startsWith("DoEscapeAnalysis");
-        assertThat(refusal.contains(wrapper.toString())).isEqualTo(!assignment.isEmpty());
+        assertThat(NodeCheck.uselessOptions(wrapper, new NodeJvm(null, "-XX:-DoEscapeAnalysis"), directory))
+                .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("DoEscapeAnalysis"));
     }
 
     @ParameterizedTest
