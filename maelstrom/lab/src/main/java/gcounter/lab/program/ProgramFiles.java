@@ -40,7 +40,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final Pattern SETTINGS = Pattern.compile(".*\\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)");
     /** A path, and the variable that it may begin with. */
     private static final Pattern NAME = Pattern.compile(
-            "(?:\\$\\{?(?<variable>\\w+)}?\"?/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+)");
+            "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+)");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
 
@@ -62,9 +62,14 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         }
     }
 
+    /** Returns the same without its comments. */
+    static String code(Path file) {
+        return COMMENT.matcher(script(file)).replaceAll("${string}");
+    }
+
     /** @param inherited the directories in which the scripts that have led here look for modules */
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
-        String code = COMMENT.matcher(script(script)).replaceAll("${string}");
+        String code = code(script);
         String inputs = ScriptOutput.remove(code);
         Path directory = script.toAbsolutePath().getParent();
         List<Path> usual = usualPlaces(directory);
@@ -99,16 +104,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
     /** Returns a path within the directory that its variable holds, if that is known and has such a file. */
     private static String expand(MatchResult name, String code, List<Path> usual) {
-        String variable = name.group("variable");
-        String path = name.group("path");
-        if (variable == null) {
-            return path;
-        }
-        Stream<String> inherited = Stream.ofNullable(System.getenv(variable)).filter(value -> value.startsWith("/"));
-        Stream<String> assigned = Pattern.compile("\\b" + variable + "=.*").matcher(code).results()
-                .flatMap(line -> NAME.matcher(line.group().replace(":-", " ")).results()).map(one -> one.group("path"));
-        return Stream.concat(inherited, assigned).flatMap(value -> find(usual, value + "/" + path).stream())
-                .findFirst().map(Path::toString).orElse(path);
+        return new ShellPaths(code).candidates(name).filter(path -> find(usual, path).isPresent()).findFirst()
+                .orElse(name.group("path"));
     }
 
     private static Path target(Path link) {

@@ -3,7 +3,7 @@ package gcounter.lab.program;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Finds the directory in which our programs keep what they can make again. Stateless. */
+/** Finds our directory in the user's cache. Stateless. */
 final class UserCache {
     private UserCache() {}
 

@@ -30,8 +30,8 @@ public record RunDirectory(Path results, boolean isResumed) {
     /** The name of the file that has the process id of a sweep while that runs. */
     public static final String PROCESS = ".pid";
     /** The help of the flag that overrides {@link #programChange}. */
-    public static final String SAME_PROGRAM_HELP = "Go on although the program's files or variables have changed, as "
-            + "after an edit to a comment. The report then names them. Default: off";
+    public static final String SAME_PROGRAM_HELP = "Go on although the program has changed, as after an edit to a "
+            + "script's comment. The report then names the changes. Default: off";
 
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]+");
     private static final String STORED = "the stored rounds";

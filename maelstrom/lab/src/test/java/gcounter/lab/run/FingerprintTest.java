@@ -261,10 +261,15 @@ class FingerprintTest {
 
     @ParameterizedTest
     @CsvSource({"DELAY, 5, true", "DELAY, '', true", "BATCH, 1, true", "JAVA_TOOL_OPTIONS, -Dsize=2, true",
-        "DELAY, 1, false", "DEL, 5, false", "EDITOR, vi, false", "PATH, /opt/bin, false", "PWD, /opt, false"})
+        "DELAY, 1, false", "DEL, 5, false", "EDITOR, vi, false", "PATH, /opt/bin, false", "PWD, /opt, false",
+        "STY, 2, false", "JDK, /opt, false", "CI, true, false", "os, linux, false", "FAST, '', true"})
     void aVariableCountsIfTheProgramNamesIt(String name, String value, boolean counts) throws IOException {
-        Path node = write("node.py", "os.environ['DELAY'], os.environ['PATH'], os.environ['PWD'], './helper.bin'");
-        assertThat(write("helper.bin", "\0SIZEBATCHMODE\0").toFile().setExecutable(true)).isTrue();
+        Path node = write("node.py", """
+                # CI runs this too
+                os.environ['DELAY'], os.environ['PATH'], os.environ['PWD'], 'FAST' in os.environ
+                run('./helper.bin') or fail('install JDK 25')
+                """);
+        assertThat(write("helper.bin", "\0STYLEBATCHMODE\0").toFile().setExecutable(true)).isTrue();
         Map<String, String> variables = new HashMap<>(Map.of("DELAY", "1", "JAVA_TOOL_OPTIONS", "-Dsize=1",
                 "XDG_CACHE_HOME", directory.resolve("cache").toString()));
         Map<String, String> recorded = Fingerprint.under(variables).with("", node).withJvm("").hashes();
@@ -292,13 +297,26 @@ class FingerprintTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"OTHER=%s", "export OTHER=\"%s\"", "OTHER=${OTHER:-%s}",
-        "OTHER=$(dirname \"$0\")/../far/other"})
-    void findsAProgramInTheDirectoryThatAVariableHolds(String assignment) throws IOException {
+    @CsvSource({"-Xmx100m, false", "-Dsize=1, true"})
+    void onlyAMaskedValueNeedsTheKey(String options, boolean isMasked) throws IOException {
+        Map<String, String> variables = Map.of("JAVA_TOOL_OPTIONS", options, "XDG_CACHE_HOME", directory.toString());
+        Map<String, String> recorded = Fingerprint.under(variables).withJvm("").hashes();
+
+        Files.deleteIfExists(directory.resolve("gcounter/key"));
+
+        List<String> changes = Fingerprint.under(variables).withJvm("").changesSince(recorded);
+        assertThat(changes.isEmpty()).isEqualTo(!isMasked);
+        assertThat(changes.stream().anyMatch(change -> change.contains("key"))).isEqualTo(isMasked);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OTHER=%s; $OTHER", "export OTHER=\"%s\"; ${OTHER}", "OTHER=${OTHER:-%s}; \"$OTHER\"",
+        "OTHER=$(dirname \"$0\")/../far/other; $OTHER", "${OTHER:-%s}", "OTHER=%s; ${OTHER:?}",
+        "TOP=%s/..\nOTHER=$TOP/other\n$OTHER"})
+    void findsAProgramInTheDirectoryThatAVariableHolds(String start) throws IOException {
         write("clone/bin/counter", "first");
         Path other = write("far/other/bin/counter", "first").getParent().getParent();
-        Path wrapper = write("clone/wrapper",
-                "#!/bin/sh\n" + assignment.formatted(other) + "\nexec \"$OTHER/bin/counter\"");
+        Path wrapper = write("clone/wrapper", "#!/bin/sh\n" + start.formatted(other) + "/bin/counter");
 
         assertThat(NONE.with("", wrapper).hashes()).containsOnlyKeys("wrapper", "../far/other/bin/counter");
     }
