@@ -33,10 +33,20 @@ final class Step {
         secondMask = Words.get(padded, Long.BYTES);
     }
 
-    /** Whether the literal bytes are at this place. May read {@link #MAX_LITERAL} bytes. */
+    /**
+     * Whether the literal bytes are at this place. May read {@link #MAX_LITERAL} bytes. It has three methods, because
+     * C1 inlines none of over 35 bytes, and a call for each step slows down a flood.
+     */
     boolean matches(byte[] bytes, int at) {
-        return (Words.get(bytes, at) & firstMask) == firstWord
-                && (length <= Long.BYTES || (Words.get(bytes, at + Long.BYTES) & secondMask) == secondWord);
+        return matchesFirstWord(bytes, at) && (length <= Long.BYTES || matchesSecondWord(bytes, at));
+    }
+
+    private boolean matchesFirstWord(byte[] bytes, int at) {
+        return (Words.get(bytes, at) & firstMask) == firstWord;
+    }
+
+    private boolean matchesSecondWord(byte[] bytes, int at) {
+        return (Words.get(bytes, at + Long.BYTES) & secondMask) == secondWord;
     }
 
     /** Compares literal and hole. Equal words have equal lengths, because no request has a byte of 0. */
