@@ -62,14 +62,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         }
     }
 
-    /** Returns the same without its comments. */
-    static String code(Path file) {
-        return COMMENT.matcher(script(file)).replaceAll("${string}");
-    }
-
     /** @param inherited the directories in which the scripts that have led here look for modules */
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
-        String code = code(script);
+        String code = COMMENT.matcher(script(script)).replaceAll("${string}");
         String inputs = ScriptOutput.remove(code);
         Path directory = script.toAbsolutePath().getParent();
         List<Path> usual = usualPlaces(directory);

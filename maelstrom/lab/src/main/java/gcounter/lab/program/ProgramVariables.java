@@ -10,27 +10,32 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
  * The environment variables that a program may read. A value may be a password, and the record of a run gets published.
- * So the record has only an HMAC of it, whose key stays in the user's cache. Immutable.
+ * So of a value that {@link Secrets} would hide, it has only an HMAC, whose key stays in the user's cache. Immutable.
  */
 public record ProgramVariables(Map<String, String> environment) {
-    /** These differ between two terminals, or are compared in another way. Lower case is for a script's own. */
-    private static final Pattern IGNORED = Pattern.compile("[a-z_]+|PATH|(?:OLD)?PWD|HOME|USER|LOGNAME|SHELL|SHLVL|TTY"
-            + "|TMPDIR|LANG|LANGUAGE|COLUMNS|LINES|DISPLAY|COLORTERM|STY|WINDOW|WINDOWID|JAVA_HOME"
+    /** It is recorded with the HMACs, so that a refusal has the true cause if the cache was deleted. */
+    public static final String KEY = "the cache's key for hashing variables";
+
+    /** These differ between two terminals, or are compared in another way. */
+    private static final Pattern IGNORED = Pattern.compile("_|PATH|(?:OLD)?PWD|HOME|USER|LOGNAME|SHELL|SHLVL|TTY"
+            + "|TMPDIR|LANG|LANGUAGE|COLUMNS|LINES|DISPLAY|COLORTERM|STY|WINDOW|WINDOWID|JAVA_HOME|JDK"
             + "|(?:TERM|TMUX|SSH|XDG|LC|GCOUNTER)(?:_.*)?");
-    /** It is recorded too, so that a refusal has the true cause if the cache was deleted. */
-    private static final String KEY = "the cache's key for hashing variables";
+    /** Without the space, a hash sign may begin a field of JavaScript, or an expression of Ruby. */
+    private static final Pattern COMMENT = Pattern.compile("(?m)(?:^|[ \\t])# .*|^[ \\t]*//.*");
 
     /** Returns those whose names are in a script or a compiled program. */
     public List<String> namedIn(Path file) {
         List<String> names = environment.keySet().stream().filter(IGNORED.asMatchPredicate().negate()).toList();
-        String code = ProgramFiles.code(file);
-        if (!code.isEmpty()) {
-            return names.stream().filter(name -> isUsed(name, code)).toList();
+        String script = ProgramFiles.script(file);
+        if (!script.isEmpty()) {
+            Set<String> words = Set.copyOf(List.of(COMMENT.matcher(script).replaceAll("").split("\\W+")));
+            return names.stream().filter(words::contains).toList();
         }
         if (!Files.isExecutable(file) || !Files.isReadable(file)) {
             return List.of();
@@ -42,24 +47,24 @@ public record ProgramVariables(Map<String, String> environment) {
         }
     }
 
-    /** After another word, a name is a part of a message. */
-    private static boolean isUsed(String name, String code) {
-        return Pattern.compile("(?<!\\w )\\b" + Pattern.quote(name) + "\\b").matcher(code).find();
-    }
-
     /** Returns what a record may keep of those variables that are set, by names such as {@code $DELAY}. */
-    public Map<String, String> hashes(List<String> names) {
+    public Map<String, String> recordOf(List<String> names) {
         Map<String, String> shown = Conditions.variablesIn(environment);
-        Map<String, String> hashes = new HashMap<>();
-        for (String name : names.stream().filter(environment::containsKey).toList()) {
+        Map<String, String> kept = new HashMap<>();
+        for (String name : names) {
+            String value = environment.get(name);
+            boolean isUnset = Secrets.isRecorded(name) ? !shown.containsKey(name) : value == null;
+            if (isUnset) {
+                continue;
+            }
             if (shown.getOrDefault(name, Secrets.MASK).contains(Secrets.MASK)) {
-                hashes.put("$" + name, hmac(name + "=" + environment.get(name)));
-                hashes.put(KEY, hmac(""));
+                kept.put("$" + name, hmac(name + "=" + value));
+                kept.put(KEY, hmac(""));
             } else {
-                hashes.put("$" + name, shown.get(name));
+                kept.put("$" + name, shown.get(name));
             }
         }
-        return hashes;
+        return kept;
     }
 
     private String hmac(String text) {

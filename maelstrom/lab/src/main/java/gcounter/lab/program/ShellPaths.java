@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /** Finds what a path in a script may stand for, if it begins with a variable of the shell. Immutable. */
 record ShellPaths(String code) {
     /** The use of a variable, as in {@code $HOME} or {@code "${OTHER:-/opt}"}. */
-    static final String VARIABLE = "\\$\\{?(?<variable>\\w+)(?::?[-=?](?<default>[^}\\n]*)(?=}))?}?\"?";
+    static final String VARIABLE =
+            "\\$\\{?(?<variable>\\w+)(?::?[-=?](?<default>(?:[^{}\\n]|\\{\\w+})*+)(?=}))?}?\"?";
 
     private static final Pattern VALUE = Pattern.compile("(?:" + VARIABLE + ")?/?(?<path>[\\w./-]*)");
     /** A variable may be defined by itself. */

@@ -81,7 +81,7 @@ public final class Fingerprint {
     }
 
     private Fingerprint with(Map<Use, Part> allParts, List<String> moreVariables) {
-        Map<String, String> allVariables = new HashMap<>(environment.hashes(moreVariables));
+        Map<String, String> allVariables = new HashMap<>(environment.recordOf(moreVariables));
         allVariables.putAll(variables);
         return new Fingerprint(environment, allParts, allVariables);
     }
@@ -118,6 +118,9 @@ public final class Fingerprint {
         Set<String> names = new TreeSet<>(recorded.keySet());
         names.addAll(hashes(Maps.filterValues(parts, Part::isNamed)).keySet());
         Map<String, String> now = hashes();
+        if (!now.containsKey(ProgramVariables.KEY) || !recorded.containsKey(ProgramVariables.KEY)) {
+            names.remove(ProgramVariables.KEY);
+        }
         return names.stream().filter(name -> !Objects.equals(now.get(name), recorded.get(name))).toList();
     }
 

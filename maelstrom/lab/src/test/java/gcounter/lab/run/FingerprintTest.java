@@ -262,12 +262,15 @@ class FingerprintTest {
     @ParameterizedTest
     @CsvSource({"DELAY, 5, true", "DELAY, '', true", "BATCH, 1, true", "JAVA_TOOL_OPTIONS, -Dsize=2, true",
         "DELAY, 1, false", "DEL, 5, false", "EDITOR, vi, false", "PATH, /opt/bin, false", "PWD, /opt, false",
-        "STY, 2, false", "JDK, /opt, false", "CI, true, false", "os, linux, false", "FAST, '', true"})
+        "STY, 2, false", "JDK, /opt, false", "CI, true, false", "TRAIL, 1, false", "FAST, '', true",
+        "delay_ms, 5, true", "PRINTED, 1, true", "IN_RUBY, 1, true", "JDK_JAVA_OPTIONS, '', false"})
     void aVariableCountsIfTheProgramNamesIt(String name, String value, boolean counts) throws IOException {
         Path node = write("node.py", """
                 # CI runs this too
                 os.environ['DELAY'], os.environ['PATH'], os.environ['PWD'], 'FAST' in os.environ
-                run('./helper.bin') or fail('install JDK 25')
+                run('./helper.bin') or fail('install JDK 25') # TRAIL runs it
+                os.getenv('delay_ms'), run('printenv PRINTED')
+                #{ENV['IN_RUBY']}
                 """);
         assertThat(write("helper.bin", "\0STYLEBATCHMODE\0").toFile().setExecutable(true)).isTrue();
         Map<String, String> variables = new HashMap<>(Map.of("DELAY", "1", "JAVA_TOOL_OPTIONS", "-Dsize=1",
@@ -296,6 +299,17 @@ class FingerprintTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
+    @Test
+    void theFirstHashedVariableIsNoChangeOfTheKey() throws IOException {
+        Path node = write("node.py", "os.getenv('DELAY')");
+        Fingerprint unset = NONE.with("", node);
+        Map<String, String> variables = Map.of("DELAY", "5", "XDG_CACHE_HOME", directory.toString());
+        Fingerprint set = Fingerprint.under(variables).with("", node);
+
+        assertThat(set.changesSince(unset.hashes())).containsExactly("$DELAY");
+        assertThat(unset.changesSince(set.hashes())).containsExactly("$DELAY");
+    }
+
     @ParameterizedTest
     @CsvSource({"-Xmx100m, false", "-Dsize=1, true"})
     void onlyAMaskedValueNeedsTheKey(String options, boolean isMasked) throws IOException {
@@ -312,7 +326,7 @@ class FingerprintTest {
     @ParameterizedTest
     @ValueSource(strings = {"OTHER=%s; $OTHER", "export OTHER=\"%s\"; ${OTHER}", "OTHER=${OTHER:-%s}; \"$OTHER\"",
         "OTHER=$(dirname \"$0\")/../far/other; $OTHER", "${OTHER:-%s}", "OTHER=%s; ${OTHER:?}",
-        "TOP=%s/..\nOTHER=$TOP/other\n$OTHER"})
+        "TOP=%s/..\nOTHER=$TOP/other\n$OTHER", "TOP=%s/..\n${OTHER:-${TOP}/other}"})
     void findsAProgramInTheDirectoryThatAVariableHolds(String start) throws IOException {
         write("clone/bin/counter", "first");
         Path other = write("far/other/bin/counter", "first").getParent().getParent();
