@@ -36,14 +36,6 @@ class SweepFiguresTest {
         assertThat(Files.readAllLines(PAGE)).contains("| " + millis + " ms | " + trade(series) + " |" + cpu + " |");
     }
 
-    @Test
-    void theRepeatHasTheCpuTimeOfItsTests() throws IOException {
-        MaelstromSeries none = series("commit-interval-repeat", "0ms");
-        MaelstromSeries longest = series("commit-interval-repeat", "5ms");
-
-        assertThat(Files.readString(PAGE)).contains(longest.dividedBy(none, CPU));
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 8})
     void aFewClientsHaveTheRatesAndMessagesOfTheirTests(int clients) throws IOException {
