@@ -57,6 +57,13 @@ public final class MarkdownRenderer {
     }
 
     private static String code(String word) {
+        if (word.length() > 1 && (word.endsWith(".") || word.endsWith(","))) {
+            return span(word.substring(0, word.length() - 1)) + word.charAt(word.length() - 1);
+        }
+        return span(word);
+    }
+
+    private static String span(String word) {
         int backticks = longestBackticks(word);
         String quote = "`".repeat(backticks + 1);
         String padding = backticks > 0 ? " " : "";
