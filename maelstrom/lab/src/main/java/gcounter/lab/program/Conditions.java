@@ -1,6 +1,5 @@
 package gcounter.lab.program;
 
-import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,13 +82,8 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
     /** Leaves out those that follow from the others, or from the {@code Fingerprint} of the program. */
     public Conditions withoutDescriptions() {
         Map<String, String> others = new LinkedHashMap<>(all);
-        others.keySet().removeAll(DESCRIPTIVE);
+        others.keySet().removeIf(name -> DESCRIPTIVE.contains(name) || Secrets.isRecorded(name));
         return new Conditions(others, masked);
-    }
-
-    /** Leaves out the environment variables. */
-    public Conditions withoutVariables() {
-        return new Conditions(Maps.filterKeys(all, name -> !Secrets.isRecorded(name)), masked);
     }
 
     /** Returns the names of the conditions that differ. */

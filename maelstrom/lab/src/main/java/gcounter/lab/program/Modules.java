@@ -5,7 +5,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -20,10 +19,6 @@ import java.util.stream.Stream;
  * {@code python -m}, or gives Java a class path. Stateless.
  */
 public final class Modules {
-    /** The extension of the modules, by the interpreter. */
-    private static final Map<String, String> LANGUAGES =
-            Map.of("python", "py", "ruby", "rb", "node", "js", "perl", "pm");
-    private static final Set<String> EXTENSIONS = Set.of("py", "rb", "js", "cjs", "mjs", "ts", "pl", "pm", "java");
     private static final int PACKAGE_LEVELS = 3;
     private static final int JAVA_LEVELS = 8;
     /** A statement that may load a module. Elsewhere, a variable could have the name of an unrelated file. */
@@ -36,13 +31,9 @@ public final class Modules {
 
     private Modules() {}
 
-    static boolean isModule(Path file) {
-        return EXTENSIONS.contains(MoreFiles.getFileExtension(file));
-    }
-
     /** Returns the files of a script's kind beside it; none if it is not a script. */
     public static Set<Path> beside(Path script) {
-        return find(kinds(script), List.of(script.toAbsolutePath().getParent()), _ -> true, 0);
+        return find(Script.of(script).kinds(), List.of(script.toAbsolutePath().getParent()), _ -> true, 0);
     }
 
     /**
@@ -53,7 +44,7 @@ public final class Modules {
     static Set<Path> imported(Path script, String code, List<Path> roots) {
         Set<String> words =
                 words(IMPORT.matcher(code).results().map(MatchResult::group).collect(Collectors.joining(" ")));
-        Set<String> kinds = kinds(script);
+        Set<String> kinds = new HashSet<>(Script.of(script).kinds());
         if (words.contains("-m") && code.contains("python")) {
             kinds.add("py");
         }
@@ -82,18 +73,6 @@ public final class Modules {
                     .forEach(file -> collect(file, levels, kinds, modules));
         }
         return modules;
-    }
-
-    private static Set<String> kinds(Path script) {
-        String text = ProgramFiles.script(script);
-        Set<String> kinds = new HashSet<>();
-        if (!text.isEmpty()) {
-            kinds.add(MoreFiles.getFileExtension(script));
-        }
-        String shebang = text.startsWith("#!") ? text.lines().findFirst().orElseThrow() : "";
-        LANGUAGES.keySet().stream().filter(shebang::contains).map(LANGUAGES::get).forEach(kinds::add);
-        kinds.removeAll(Set.of("", "sh"));
-        return kinds;
     }
 
     private static void collect(File file, int levels, Set<String> kinds, Set<Path> modules) {

@@ -2,7 +2,6 @@ package gcounter.lab.program;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,12 +24,8 @@ import java.util.stream.Stream;
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int LEVELS = 4;
-    private static final int LARGEST_SCRIPT = 1 << 16;
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
-    /** Comments and docstrings that begin their line. Other strings match too, so that their end starts nothing. */
-    private static final Pattern COMMENT = Pattern.compile(
-            "(?m)^[ \\t]*(?:(?:#|//).*|(?s:/\\*[*\\s].*?\\*/|\"\"\".*?\"\"\"))|(?<string>(?s:\"\"\".*?\"\"\"))");
     /** A relative import leaves out the extension. */
     private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
@@ -48,23 +43,12 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     public static ProgramFiles of(Path program) {
         Set<Path> files = new TreeSet<>(Set.of(program.toAbsolutePath()));
         addNamed(files, program, List.of());
-        return new ProgramFiles(program, script(program), files);
-    }
-
-    /** Returns the text of a script or of one of its libraries, and an empty one for any other file. */
-    static String script(Path file) {
-        try {
-            boolean isSmall = Files.isReadable(file) && Files.size(file) <= LARGEST_SCRIPT;
-            String text = isSmall ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-            return text.startsWith("#!") || file.toString().endsWith(".sh") || Modules.isModule(file) ? text : "";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ProgramFiles(program, Script.of(program).code(), files);
     }
 
     /** @param inherited the directories in which the scripts that have led here look for modules */
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
-        String code = COMMENT.matcher(script(script)).replaceAll("${string}");
+        String code = Script.of(script).code();
         String inputs = ScriptOutput.remove(code);
         Path directory = script.toAbsolutePath().getParent();
         List<Path> usual = usualPlaces(directory);
@@ -138,7 +122,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
     /** Returns whether a file is code that an interpreter or a JVM may get as its argument. */
     public static boolean isCode(Path file) {
-        return Files.isRegularFile(file) && (file.toString().endsWith(".jar") || !script(file).isEmpty());
+        return Files.isRegularFile(file) && (file.toString().endsWith(".jar") || Script.of(file).isCode());
     }
 
     /** Returns whether a file has the extension of a program's settings. */
@@ -147,12 +131,13 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     }
 
     /** Returns whether the program is the launcher of our node or of a baseline. */
-    public boolean isOurLauncher() {
+    boolean isOurLauncher() {
         return !modules().isEmpty() && reads(JvmOptions.LAUNCHER_VARIABLE);
     }
 
     boolean wrapsOurLauncher() {
-        return !isOurLauncher() && files.stream().anyMatch(file -> script(file).contains(JvmOptions.VARIANT_VARIABLE));
+        return !isOurLauncher()
+                && files.stream().anyMatch(file -> Script.of(file).code().contains(JvmOptions.VARIANT_VARIABLE));
     }
 
     /** Whether the program is a script that reads an environment variable, and does not merely set it. */

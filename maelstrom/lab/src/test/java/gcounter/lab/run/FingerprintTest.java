@@ -33,6 +33,10 @@ class FingerprintTest {
         return Files.writeString(file, text);
     }
 
+    private Path writeProgram(String name, String text) throws IOException {
+        return Files.setPosixFilePermissions(write(name, text), PosixFilePermissions.fromString("rwx------"));
+    }
+
     @ParameterizedTest
     @CsvSource({"a/b/c/d/e/bin/launcher, true", "a/b/c/d/e/lib/node.jar, true", "a/b/c/d/e/a.out, true",
         "far/away.py, true", "a/b/c/d/e/node.log, false", "a/b/c/d/e/doc/notes.md, false"})
@@ -179,7 +183,7 @@ class FingerprintTest {
         Path wrapper = write("start", "#!/bin/sh\nbin/node settings.json | python3 node.py");
         write("settings.json", "first");
         write("node.py", "first");
-        assertThat(write("bin/node", "first").toFile().setExecutable(true)).isTrue();
+        writeProgram("bin/node", "first");
 
         assertThat(NONE.with("", wrapper).onlyCode().hashes())
                 .containsOnlyKeys("start", "bin/node", "node.py");
@@ -272,7 +276,7 @@ class FingerprintTest {
                 os.getenv('delay_ms'), run('printenv PRINTED')
                 #{ENV['IN_RUBY']}
                 """);
-        assertThat(write("helper.bin", "\0STYLEBATCHMODE\0").toFile().setExecutable(true)).isTrue();
+        writeProgram("helper.bin", "\0STYLEBATCHMODE\0");
         Map<String, String> variables = new HashMap<>(Map.of("DELAY", "1", "JAVA_TOOL_OPTIONS", "-Dsize=1",
                 "XDG_CACHE_HOME", directory.resolve("cache").toString()));
         Map<String, String> recorded = Fingerprint.under(variables).with("", node).withJvm("").hashes();
@@ -281,6 +285,72 @@ class FingerprintTest {
 
         assertThat(Fingerprint.under(variables).with("", node).withJvm("").changesSince(recorded))
                 .isEqualTo(counts ? List.of("$" + name) : List.of());
+    }
+
+    /** A tilde ends a line. The node also has the settings {@code tuning.conf}, and {@code settings.env}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
+            start.py % \"""Runs in CI.\"""~def f():~  '''CI too'''~  pass #CI                 % CI             % false
+            start.py % DEBUG = False~basicConfig(level=logging.DEBUG, x=environ.get("X"))   % DEBUG          % false
+            start.py % DEBUG = False~for name in list(globals()): getenv(name)              % DEBUG          % true
+            start.py % print("a # b", 7 // 2, f"{environ["DELAY"]}")                        % DELAY          % true
+            start.py % f(~  \"""a\""", getenv("DELAY"))~\"""b\"""                           % DELAY          % true
+            start.py % getenv("HOSTNAME")                                                   % HOSTNAME       % false
+            start.py % pass                                                                 % PYTHONOPTIMIZE % true
+            start.py % pass                                                                 % PYTHONSTARTUP  % false
+            start.py % pass                                                                 % NODE_OPTIONS   % false
+            start.py % pass                                                                 % MAVEN_OPTS     % false
+            start.js % run()                                                                % NODE_OPTIONS   % true
+            start.js % run() // in CI~/* CI */                                              % CI             % false
+            start.js % class A {~  #delay = get("a // b") ?? process.env.DELAY }            % DELAY          % true
+            start.js % const {~  DELAY,~} = process.env                                     % DELAY          % true
+            start.sh % #DELAY=1~run                                                         % DELAY          % false
+            start.sh % [ $# = 0 ] && run ${0##*/} $DELAY                                    % DELAY          % true
+            start.sh % . ./settings.env                                                     % INTERVAL       % true
+            start.sh % . ./settings.env                                                     % PYTHONOPTIMIZE % true
+            start.sh % . ./tuning.conf                                                      % BATCH          % true
+            start.sh % . ./tuning.conf                                                      % DEBUG          % false
+            start.sh % exec mvn exec:java                                                   % MAVEN_OPTS     % true
+            start.sh % exec mvn exec:java                                                   % DEBUG          % false
+            start.sh % test -f jar || echo "run mvn first"                                  % MAVEN_OPTS     % false
+            start.sh % exec venv/bin/python3 logic.py                                       % DEBUG          % false
+            """)
+    void eachLanguageNamesItsVariablesInItsOwnWay(String name, String lines, String variable, boolean counts)
+            throws IOException {
+        Path program = write(name, lines.replace('~', '\n'));
+        write("settings.env", "INTERVAL=${INTERVAL:-0}\nMAIN=logic.py");
+        write("tuning.conf", "level=DEBUG\nsize=${BATCH:-1}");
+        write("logic.py", "pass");
+        writeProgram("venv/bin/python3", "\0DEBUG\0");
+        Path tools = writeProgram("tools/mvn", "#!/bin/sh\nexec java $MAVEN_OPTS $DEBUG").getParent();
+        Map<String, String> variables =
+                Map.of(variable, "1", "PATH", tools.toString(), "XDG_CACHE_HOME", directory.toString());
+
+        assertThat(Fingerprint.under(variables).with("", program).hashes().containsKey("$" + variable))
+                .isEqualTo(counts);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
+            `#!/usr/bin/env python3`                             % true
+            `#!/usr/bin/env -S python3 -u`                       % true
+            `#!/bin/sh~exec taskset -c 0 python3 node.py`        % true
+            `#!/bin/sh~exec "${PYTHON:-python3}" node.py`        % true
+            `#!/bin/sh~# python3~./node || echo "no python3"`    % false
+            `#!/bin/sh~python3=1; ./node --python3 python3/x`    % false
+            """)
+    void anotherInterpreterIsAnotherProgram(String lines, boolean counts) throws IOException {
+        Path program = write("start", lines.replace('~', '\n'));
+        Map<String, String> recorded = underPython("system", "3.11.2").with("", program).hashes();
+
+        assertThat(underPython("venv", "3.11.2").with("", program).changesSince(recorded)).isEmpty();
+        assertThat(underPython("newer", "3.13.1").with("", program).changesSince(recorded))
+                .isEqualTo(counts ? List.of("the version of python3") : List.of());
+    }
+
+    private Fingerprint underPython(String place, String version) throws IOException {
+        Path python = writeProgram(place + "/python3", "#!/bin/sh\necho Python " + version);
+        return Fingerprint.under(Map.of("PATH", python.getParent().toString()));
     }
 
     /** Whoever lacks the key gets another hash for the right guess. */
@@ -319,8 +389,7 @@ class FingerprintTest {
         Files.deleteIfExists(directory.resolve("gcounter/key"));
 
         List<String> changes = Fingerprint.under(variables).withJvm("").changesSince(recorded);
-        assertThat(changes.isEmpty()).isEqualTo(!isMasked);
-        assertThat(changes.stream().anyMatch(change -> change.contains("key"))).isEqualTo(isMasked);
+        assertThat(changes).hasSize(isMasked ? 1 : 0).allMatch(change -> change.matches("\\$JAVA_TOOL_\\w+ .*key.*"));
     }
 
     @ParameterizedTest
@@ -347,7 +416,7 @@ class FingerprintTest {
     @ParameterizedTest
     @CsvSource({"$(dirname \"$0\")/counter", "${0%/*}/counter", "$here/counter"})
     void findsTheProgramBesideAWrapper(String path) throws IOException {
-        assertThat(write("counter", "first").toFile().setExecutable(true)).isTrue();
+        writeProgram("counter", "first");
         write("total", "first");
         Path wrapper = write("pinned", "#!/bin/sh\nexec taskset -c 0 \"" + path + "\" --file \"$here/total\"");
 

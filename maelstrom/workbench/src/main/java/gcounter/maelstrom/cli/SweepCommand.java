@@ -225,6 +225,8 @@ final class SweepCommand implements Callable<Integer> {
 
     private int resume(Grid grid, Console console) throws IOException, InterruptedException, Revision.BuildException {
         Path place = name == null ? sweeps.directory() : sweeps.named(name).directory();
+        OptionRules.require(Files.isDirectory(place), "There is no '" + place + "': run the command in the directory "
+                + "where the sweep began, and check its --name");
         SweepDirectory store = sweeps.find(name, grid).orElseThrow(() -> new OptionRules.InvalidOptionException(
                 "'" + place + "' holds no sweep with these flags: give those of the sweep that is to go on, or start a "
                 + "new one without --resume"));

@@ -1,7 +1,6 @@
 package gcounter.maelstrom.sweep;
 
 import gcounter.lab.program.Conditions;
-import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.run.ExperimentException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds the finished tests of a sweep that is resumed. It refuses a test whose JDK or environment has changed,
+ * Finds the finished tests of a sweep that is resumed. It refuses a test whose JDK or processors have changed,
  * because that can't be pooled with new ones. Main thread.
  */
 final class EarlierTests {
@@ -27,7 +26,7 @@ final class EarlierTests {
     TestFigures find(Point point) throws ExperimentException, InterruptedException {
         TestFigures test = store.figures(point);
         if (test != null && test.hasConditions()) {
-            Conditions then = relevant(new Conditions(test.results().conditions()), point.series());
+            Conditions then = new Conditions(test.results().conditions()).withoutDescriptions();
             requireNone(then.contrast("the stored tests of " + point.label(), now(point.series()), "new ones"));
         }
         return test;
@@ -66,16 +65,10 @@ final class EarlierTests {
         }
     }
 
-    /** The sweep's record has the variables that reach our own nodes. Others, such as MAVEN_OPTS, don't matter. */
-    private static Conditions relevant(Conditions all, Series series) {
-        boolean isOurs = ProgramFiles.of(series.bin()).isOurLauncher();
-        return (isOurs ? all.withoutVariables() : all).withoutDescriptions();
-    }
-
     private Conditions now(Series series) throws InterruptedException {
         Conditions now = conditions.get(series);
         if (now == null) {
-            now = relevant(grid.conditions(series), series);
+            now = grid.conditions(series).withoutDescriptions();
             conditions.put(series, now);
         }
         return now;

@@ -134,24 +134,39 @@ class SweepIT {
     @Test
     @Thorough
     void namesInheritedVariablesAndRefusesToResumeWithoutThem() throws Exception {
-        String[] flags = {"--name", "mine", "--rate", "100", "--", "correct"};
         String remark = "The measured processes inherited COUNTER_JAVA_OPTS=-Xint.";
         Path report = directory.resolve("store/sweep/mine/report.html");
-        List<String> command =
-                new ArrayList<>(Jvm.command("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-        command.addAll(arguments(flags));
-        Path log = directory.resolve("log");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().put("COUNTER_JAVA_OPTS", "-Xint");
 
-        assertThat(Await.exit(builder.start())).isZero();
+        Path log = startUnder("COUNTER_JAVA_OPTS", "-Xint");
+
         assertThat(log).content().containsOnlyOnce(remark);
         assertThat(report).content().containsOnlyOnce(remark);
 
         assertThat(sweep("--resume", "--name", "mine", "--rate", "100", "--", "correct")).isEqualTo(255);
         assertThat(err.toString()).contains("Different inherited variables: COUNTER_JAVA_OPTS=-Xint for the stored");
         assertThat(report).content().containsOnlyOnce(remark);
+    }
+
+    @Test
+    @Thorough
+    void resumesWithoutTheOptionsOfAnotherTool() throws Exception {
+        startUnder("MAVEN_OPTS", "-Xmx1g");
+
+        assertThat(sweep("--resume", "--name", "mine", "--rate", "100", "--", "correct")).isZero();
+        assertThat(err.toString()).contains("1 of 1 tests have been run before.");
+    }
+
+    /** Runs the sweep "mine" in a process that has one more variable, and returns its log. */
+    private Path startUnder(String variable, String value) throws Exception {
+        List<String> command =
+                new ArrayList<>(Jvm.command("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(arguments("--name", "mine", "--rate", "100", "--", "correct"));
+        Path log = directory.resolve("log");
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().put(variable, value);
+        assertThat(Await.exit(builder.start())).isZero();
+        return log;
     }
 
     @Test
@@ -310,7 +325,7 @@ class SweepIT {
         "--rate 1 --bisect | --bisect needs two variants to compare",
         "--rate 1 --name a/b | --name is 'a/b'",
         "--rate 1 --name .. --again | --name is '..'",
-        "--rate 1 --resume | holds no sweep with these flags",
+        "--rate 1 --resume | run the command in the directory where the sweep began",
         "--rate 1 --resume --again | --resume keeps a sweep's results, and --again deletes them",
         "--rate 1 --bin /no/such | --bin is '/no/such', and there is no such file",
         "--rate 1 --concurrency 5x | --concurrency is '5x'",
