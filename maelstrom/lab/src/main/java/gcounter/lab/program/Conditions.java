@@ -24,11 +24,13 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
     /** The executable of a node's JVM, or {@link #NO_JAVA}. Absent if the node had ended. */
     public static final String JAVA = "java";
     public static final String NO_JAVA = "none";
+    /** The {@link Interpreter} that a node ran on, with a checksum. Absent if it had none, or had ended. */
+    public static final String INTERPRETER = "interpreter";
     /** The arguments that a baseline has ignored. */
     public static final String IGNORED = "ignored-arguments";
 
     private static final List<String> DESCRIPTIVE =
-            List.of("program", "program-hash", "maelstrom-hash", "commit", "java-opts", JAVA, IGNORED);
+            List.of("program", "program-hash", "maelstrom-hash", "commit", "java-opts", JAVA, INTERPRETER, IGNORED);
 
     public Conditions(Map<String, String> all) {
         this(all, Map.of());
@@ -79,7 +81,7 @@ public record Conditions(Map<String, String> all, Map<String, String> masked) {
         return masked.getOrDefault(name, all.getOrDefault(name, "unknown"));
     }
 
-    /** Leaves out those that follow from the others, or from the {@code Fingerprint} of the program. */
+    /** Leaves out those that only a test shows, or that follow from the others or the program's {@code Fingerprint}. */
     public Conditions withoutDescriptions() {
         Map<String, String> others = new LinkedHashMap<>(all);
         others.keySet().removeIf(name -> DESCRIPTIVE.contains(name) || Secrets.isRecorded(name));

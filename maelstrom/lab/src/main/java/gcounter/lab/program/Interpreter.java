@@ -1,20 +1,20 @@
 package gcounter.lab.program;
 
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The interpreters of scripts, apart from the shell. */
-enum Interpreter {
+public enum Interpreter {
     PYTHON("(?:python|pypy)[\\d.]*", "py", "PYTHON(?!STARTUP)[A-Z]+|PYTHON_(?:GIL|JIT)"),
     RUBY("ruby[\\d.]*", "rb", "RUBY(?:OPT|LIB)|RUBY_(?:GC|YJIT)_.*"),
     JAVASCRIPT("node|nodejs|deno|bun", "js|cjs|mjs|ts", "NODE_(?:OPTIONS|PATH|COMPILE_CACHE)|UV_THREADPOOL_SIZE"),
     PERL("perl", "pm|pl", "PERL5(?:OPT|LIB)");
-
-    private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
 
     private final String commands;
     private final String extensions;
@@ -46,17 +46,22 @@ enum Interpreter {
         return variable.matches(variables);
     }
 
-    /** Asks an interpreter for its version. Its file would not do, because pyenv and asdf put a script there. */
-    static String version(Path executable, Map<String, String> environment) {
-        Path nodesDirectory = Path.of(System.getProperty("java.io.tmpdir"));
+    /**
+     * Returns the value of {@link Conditions#INTERPRETER} for a running node. Its scripts would not tell, because a
+     * venv or pyenv chooses the interpreter.
+     */
+    public static String among(Stream<ProcessHandle> processes) {
+        return processes.flatMap(process -> process.info().command().stream())
+                .filter(command -> ofCommand(command).isPresent()).distinct().map(Path::of)
+                .flatMap(Interpreter::identify).sorted().collect(Collectors.joining(" and "));
+    }
+
+    private static Stream<String> identify(Path executable) {
         try {
-            String output = Command.run(nodesDirectory, environment, List.of(executable.toString(), "--version"));
-            return output.lines().filter(VERSION.asPredicate()).findFirst().orElse("unknown");
-        } catch (Command.Failed _) {
-            return "unknown";
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return "unknown";
+            HashCode checksum = MoreFiles.asByteSource(executable).hash(Hashing.crc32c());
+            return Stream.of(executable.getFileName() + " (checksum " + checksum + ")");
+        } catch (IOException _) { // it is unreadable, or in a container
+            return Stream.empty();
         }
     }
 }

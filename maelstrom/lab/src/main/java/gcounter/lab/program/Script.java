@@ -15,59 +15,53 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text of a small file, which may be a script or one of its libraries. Immutable.
+ * The text of a file, which may be a script or one of its libraries. Immutable.
  *
- * @param text empty if the file is large or unreadable
+ * @param text only the first line if the file is large, such as a bundle. Empty if it is unreadable
  */
 record Script(String extension, String text) {
     private static final int LARGEST = 1 << 16;
-    private static final Set<String> OF_THE_SHELL = Set.of("sh", "bash", "env");
+    private static final Set<String> OF_THE_SHELL = Set.of("sh", "bash");
 
     private static final String LONG_STRING = "(?>(?s:\"\"\".*?\"\"\"|'''.*?'''))";
+    /** A string, or an escaped character outside of one. */
     private static final String STRING =
-            LONG_STRING + "|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'";
+            LONG_STRING + "|\\\\.|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'";
     /** Matches comments and docstrings. Other strings match too, so that nothing in them starts a comment. */
     private static final Pattern HASH_COMMENT = Pattern.compile(
             "(?m)^[ \\t]*r?" + LONG_STRING + "(?=[ \\t]*$)|(?<!\\S)#(?!\\{).*|(?<kept>" + STRING + ")");
     private static final Pattern SLASH_COMMENT =
-            Pattern.compile("\\A#!.*|(?<!\\S)//.*|(?s:/\\*[*\\s].*?\\*/)|(?<kept>" + STRING + "|`[^`]*+`)");
-    /** The word between two strings belongs to them, as in {@code f"{environ["DELAY"]}"}. */
-    private static final Pattern STRINGS = Pattern.compile("(?:" + STRING + ")(?:\\w++(?=[\"']))?");
-    /** A word of the shell that is no path, flag or variable. It may be a default, as in {@code ${PY:-python3}}. */
-    private static final Pattern COMMAND = Pattern.compile("(?<![\\w./$]|\\$\\{|[^:]-)\\w[\\w.-]*+(?![=/])");
-    /** A use of the environment that does not spell out the variable's name. */
-    private static final Pattern INDIRECT = Pattern.compile("\\b(?:environ|getenv)\\b(?!(?:\\.get)?[\\[(]\\s*[\"'])");
+            Pattern.compile("\\A#!.*|(?<!\\S)//.*|(?s:/\\*[*\\s].*?(?:\\*/|\\z))|(?<kept>" + STRING + "|`[^`]*+`)");
+    private static final Pattern MEMBER = Pattern.compile("\\.\\w+");
     private static final Pattern REFERENCE = Pattern.compile("(?<=\\$|\\$\\{)\\w+");
 
     static Script of(Path file) {
         try {
-            boolean isSmall = Files.isReadable(file) && Files.size(file) <= LARGEST;
-            String text = isSmall ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-            return new Script(MoreFiles.getFileExtension(file), text);
+            return new Script(MoreFiles.getFileExtension(file), Files.isReadable(file) ? read(file) : "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Returns false for settings, data and compiled programs. */
-    boolean isCode() {
-        return !text.isEmpty() && (text.startsWith("#!") || OF_THE_SHELL.contains(extension) || !isOpaque());
+    private static String read(Path file) throws IOException {
+        String start = MoreFiles.asByteSource(file).slice(0, LARGEST).asCharSource(StandardCharsets.ISO_8859_1).read();
+        return start.length() < LARGEST ? start : start.substring(0, start.indexOf('\n') + 1);
     }
 
-    /** Returns whether it is a script of the shell, or of an unknown interpreter. */
-    private boolean isOpaque() {
-        return interpreter().isEmpty() && !extension.equals("java");
+    /** Returns false for settings, data and compiled programs. */
+    boolean isCode() {
+        return text.startsWith("#!") || OF_THE_SHELL.contains(extension) || isJava() || interpreter().isPresent();
+    }
+
+    private boolean isJava() {
+        return extension.equals("java");
     }
 
     Optional<Interpreter> interpreter() {
-        return firstLine().map(Interpreter::ofCommand).flatMap(Optional::stream).findFirst()
-                .or(() -> Interpreter.ofExtension(extension));
-    }
-
-    /** Returns the words after {@code #!}. */
-    private Stream<String> firstLine() {
         return text.lines().limit(1).filter(line -> line.startsWith("#!"))
-                .flatMap(line -> Stream.of(line.substring(2).strip().split("\\s+")));
+                .flatMap(line -> Stream.of(line.split("[\\s!]+")))
+                .flatMap(word -> Interpreter.ofCommand(word).stream()).findFirst()
+                .or(() -> Interpreter.ofExtension(extension));
     }
 
     /** Returns the extensions of the files of its kind. A script of the shell has none. */
@@ -79,7 +73,7 @@ record Script(String extension, String text) {
 
     /** Returns the text without comments and docstrings; an empty one if it is not code. */
     String code() {
-        boolean hasSlashes = extension.equals("java") || isFor(Interpreter.JAVASCRIPT);
+        boolean hasSlashes = isJava() || isFor(Interpreter.JAVASCRIPT);
         return isCode() ? (hasSlashes ? SLASH_COMMENT : HASH_COMMENT).matcher(text).replaceAll("${kept}") : "";
     }
 
@@ -87,31 +81,15 @@ record Script(String extension, String text) {
         return interpreter().equals(Optional.of(language));
     }
 
-    /** Returns the words that may name a program that it starts. A string with a space is taken for a message. */
-    Stream<String> commands() {
-        String shell = isOpaque() ? code() : "";
-        String bare = STRINGS.matcher(shell).replaceAll(string -> string.group().contains(" ") ? " " : "$0");
-        return Stream.concat(firstLine(), COMMAND.matcher(bare).results().map(MatchResult::group));
-    }
-
     /**
-     * Returns the words that may name a variable of the environment. Settings have them after a dollar sign. Python and
-     * Java have them in strings, unless they look up names such as those of their constants.
+     * Returns the words that may name a variable of the environment. Settings have them after a dollar sign. A member
+     * such as {@code logging.DEBUG} is none in Python.
      */
     Set<String> variables() {
         if (!isCode()) {
-            return words(matches(REFERENCE, text));
+            return REFERENCE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
         }
-        String code = code();
-        boolean needsStrings = isFor(Interpreter.PYTHON) || extension.equals("java");
-        return words(needsStrings && !INDIRECT.matcher(code).find() ? matches(STRINGS, code) : code);
-    }
-
-    private static String matches(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(MatchResult::group).collect(Collectors.joining(" "));
-    }
-
-    private static Set<String> words(String text) {
-        return Set.copyOf(List.of(text.split("\\W+")));
+        String code = isFor(Interpreter.PYTHON) ? MEMBER.matcher(code()).replaceAll("") : code();
+        return Set.copyOf(List.of(code.split("\\W+")));
     }
 }

@@ -4,8 +4,8 @@ import com.google.common.collect.Maps;
 import gcounter.lab.program.FileHashes;
 import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.Modules;
-import gcounter.lab.program.ProgramEnvironment;
 import gcounter.lab.program.ProgramFiles;
+import gcounter.lab.program.ProgramVariables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,14 +20,14 @@ import java.util.TreeSet;
 
 /**
  * The programs of a run as they were at its start: the {@link FileHashes} of their files and {@link Modules}, and their
- * {@link ProgramEnvironment}. It decides what "the same program" means, during a run and when it is resumed. Immutable.
+ * {@link ProgramVariables}. It decides what "the same program" means, during a run and when it is resumed. Immutable.
  */
 public final class Fingerprint {
     public static final Fingerprint NONE = under(System.getenv());
 
-    private final ProgramEnvironment environment;
+    private final ProgramVariables environment;
     private final Map<Use, Part> parts;
-    private final Map<String, String> inherited;
+    private final Map<String, String> variables;
 
     /**
      * @param name does not depend on the program's directory, because each build of a revision has its own
@@ -47,14 +47,14 @@ public final class Fingerprint {
         }
     }
 
-    private Fingerprint(ProgramEnvironment environment, Map<Use, Part> parts, Map<String, String> inherited) {
+    private Fingerprint(ProgramVariables environment, Map<Use, Part> parts, Map<String, String> variables) {
         this.environment = environment;
         this.parts = parts;
-        this.inherited = inherited;
+        this.variables = variables;
     }
 
     static Fingerprint under(Map<String, String> environment) {
-        return new Fingerprint(new ProgramEnvironment(environment), Map.of(), Map.of());
+        return new Fingerprint(new ProgramVariables(environment), Map.of(), Map.of());
     }
 
     /** @param side the variant that runs the program; empty if the run has no other */
@@ -68,7 +68,7 @@ public final class Fingerprint {
             Use use = new Use(file, directory.relativize(file).toString(), side.isEmpty() ? "" : " of " + side);
             more.computeIfAbsent(use, _ -> Part.of(use, named.contains(file)));
         }
-        return with(more, environment.ofFiles(named));
+        return with(more, environment.readBy(named));
     }
 
     /** Adds the files that the options of a JVM name, and the variables that every JVM reads. */
@@ -77,18 +77,18 @@ public final class Fingerprint {
         for (Path file : JvmOptions.files(options)) {
             more.computeIfAbsent(new Use(file, file.toString(), ""), use -> Part.of(use, true));
         }
-        return with(more, environment.ofVariables(JvmOptions.JAVA_VARIABLES));
+        return with(more, JvmOptions.JAVA_VARIABLES);
     }
 
-    private Fingerprint with(Map<Use, Part> allParts, Map<String, String> moreInherited) {
-        Map<String, String> allInherited = new HashMap<>(moreInherited);
-        allInherited.putAll(inherited);
-        return new Fingerprint(environment, allParts, allInherited);
+    private Fingerprint with(Map<Use, Part> allParts, List<String> moreVariables) {
+        Map<String, String> allVariables = new HashMap<>(environment.recordOf(moreVariables));
+        allVariables.putAll(variables);
+        return new Fingerprint(environment, allParts, allVariables);
     }
 
     /** Leaves out the files that are not code, because a node may write them in a way that its text does not show. */
     public Fingerprint onlyCode() {
-        return with(new LinkedHashMap<>(Maps.filterKeys(parts, use -> mayRun(use.file))), Map.of());
+        return with(new LinkedHashMap<>(Maps.filterKeys(parts, use -> mayRun(use.file))), List.of());
     }
 
     private static boolean mayRun(Path file) {
@@ -105,7 +105,7 @@ public final class Fingerprint {
         Map<String, Set<String>> byName = new HashMap<>();
         some.forEach((use, part) -> part.bySource.forEach((name, hash) ->
                 byName.computeIfAbsent(name + use.side, _ -> new LinkedHashSet<>()).add(hash)));
-        Map<String, String> hashes = new TreeMap<>(inherited);
+        Map<String, String> hashes = new TreeMap<>(variables);
         byName.forEach((name, all) -> hashes.put(name, String.join(" ", all)));
         return hashes;
     }

@@ -287,12 +287,12 @@ class FingerprintTest {
                 .isEqualTo(counts ? List.of("$" + name) : List.of());
     }
 
-    /** A tilde ends a line. The node also has the settings {@code tuning.conf}, and {@code settings.env}. */
+    /** A tilde ends a line. */
     @ParameterizedTest
     @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
             start.py % \"""Runs in CI.\"""~def f():~  '''CI too'''~  pass #CI                 % CI             % false
-            start.py % DEBUG = False~basicConfig(level=logging.DEBUG, x=environ.get("X"))   % DEBUG          % false
-            start.py % DEBUG = False~for name in list(globals()): getenv(name)              % DEBUG          % true
+            start.py % from os import environ~basicConfig(level=logging.DEBUG)              % DEBUG          % false
+            start.py % class Settings:~  DELAY: int = 0                                     % DELAY          % true
             start.py % print("a # b", 7 // 2, f"{environ["DELAY"]}")                        % DELAY          % true
             start.py % f(~  \"""a\""", getenv("DELAY"))~\"""b\"""                           % DELAY          % true
             start.py % getenv("HOSTNAME")                                                   % HOSTNAME       % false
@@ -303,54 +303,40 @@ class FingerprintTest {
             start.js % run()                                                                % NODE_OPTIONS   % true
             start.js % run() // in CI~/* CI */                                              % CI             % false
             start.js % class A {~  #delay = get("a // b") ?? process.env.DELAY }            % DELAY          % true
-            start.js % const {~  DELAY,~} = process.env                                     % DELAY          % true
             start.sh % #DELAY=1~run                                                         % DELAY          % false
             start.sh % [ $# = 0 ] && run ${0##*/} $DELAY                                    % DELAY          % true
             start.sh % . ./settings.env                                                     % INTERVAL       % true
-            start.sh % . ./settings.env                                                     % PYTHONOPTIMIZE % true
             start.sh % . ./tuning.conf                                                      % BATCH          % true
             start.sh % . ./tuning.conf                                                      % DEBUG          % false
-            start.sh % exec mvn exec:java                                                   % MAVEN_OPTS     % true
-            start.sh % exec mvn exec:java                                                   % DEBUG          % false
-            start.sh % test -f jar || echo "run mvn first"                                  % MAVEN_OPTS     % false
             start.sh % exec venv/bin/python3 logic.py                                       % DEBUG          % false
+            start.py % pass                                                                 % LD_PRELOAD     % true
+            start.sh % exec java -jar node.jar                                              % MAVEN_OPTS     % false
+            start.sh % exec mvn exec:java                                                   % MAVEN_OPTS     % true
+            start.sh % exec node .                                                          % NODE_OPTIONS   % true
+            start.sh % exec "$BIN/compiled"                                                 % GOMAXPROCS     % true
+            start.sh % exec mvn exec:java                                                   % DEBUG          % false
             """)
     void eachLanguageNamesItsVariablesInItsOwnWay(String name, String lines, String variable, boolean counts)
             throws IOException {
         Path program = write(name, lines.replace('~', '\n'));
-        write("settings.env", "INTERVAL=${INTERVAL:-0}\nMAIN=logic.py");
+        write("settings.env", "INTERVAL=${INTERVAL:-0}");
         write("tuning.conf", "level=DEBUG\nsize=${BATCH:-1}");
         write("logic.py", "pass");
         writeProgram("venv/bin/python3", "\0DEBUG\0");
-        Path tools = writeProgram("tools/mvn", "#!/bin/sh\nexec java $MAVEN_OPTS $DEBUG").getParent();
-        Map<String, String> variables =
-                Map.of(variable, "1", "PATH", tools.toString(), "XDG_CACHE_HOME", directory.toString());
+        write("node.jar", "classes");
+        Map<String, String> variables = Map.of(variable, "1", "XDG_CACHE_HOME", directory.toString());
 
         assertThat(Fingerprint.under(variables).with("", program).hashes().containsKey("$" + variable))
                 .isEqualTo(counts);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
-            `#!/usr/bin/env python3`                             % true
-            `#!/usr/bin/env -S python3 -u`                       % true
-            `#!/bin/sh~exec taskset -c 0 python3 node.py`        % true
-            `#!/bin/sh~exec "${PYTHON:-python3}" node.py`        % true
-            `#!/bin/sh~# python3~./node || echo "no python3"`    % false
-            `#!/bin/sh~python3=1; ./node --python3 python3/x`    % false
-            """)
-    void anotherInterpreterIsAnotherProgram(String lines, boolean counts) throws IOException {
-        Path program = write("start", lines.replace('~', '\n'));
-        Map<String, String> recorded = underPython("system", "3.11.2").with("", program).hashes();
+    @Test
+    void aLargeBundleHasTheVariablesOfItsInterpreter() throws IOException {
+        Path bundle = writeProgram("bundle", "#!/usr/bin/env node\n" + "run();".repeat(20_000));
+        Map<String, String> variables =
+                Map.of("NODE_OPTIONS", "--jitless", "MAVEN_OPTS", "-Xint", "XDG_CACHE_HOME", directory.toString());
 
-        assertThat(underPython("venv", "3.11.2").with("", program).changesSince(recorded)).isEmpty();
-        assertThat(underPython("newer", "3.13.1").with("", program).changesSince(recorded))
-                .isEqualTo(counts ? List.of("the version of python3") : List.of());
-    }
-
-    private Fingerprint underPython(String place, String version) throws IOException {
-        Path python = writeProgram(place + "/python3", "#!/bin/sh\necho Python " + version);
-        return Fingerprint.under(Map.of("PATH", python.getParent().toString()));
+        assertThat(Fingerprint.under(variables).with("", bundle).hashes()).containsOnlyKeys("bundle", "$NODE_OPTIONS");
     }
 
     /** Whoever lacks the key gets another hash for the right guess. */

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.sweep;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import gcounter.lab.document.text.Numbers;
 import gcounter.lab.experiment.Explanation;
@@ -183,10 +184,11 @@ public final class Sweep {
                         + test.getValue().condition(Conditions.IGNORED) + ".").distinct();
         Stream<String> duplicates = grid.duplicates(finished).entrySet().stream()
                 .map(one -> grid.label(one.getKey()) + " gets no verdict, because " + one.getValue() + ".");
+        Stream<String> interpreters = grid.series().stream().flatMap(this::mixedInterpreters);
         // Earlier tests had the same variables, or the sweep would have refused them.
         Stream<String> variables = InheritedVariables.ofNodes().remark().stream();
         Stream<String> mixed = tests.store().run().earlier().flatMap(Environment::mixedPrograms).stream();
-        List<String> warnings = Streams.concat(mixed, variables, ignored, duplicates).toList();
+        List<String> warnings = Streams.concat(mixed, interpreters, variables, ignored, duplicates).toList();
         SweepReport report = new SweepReport(grid, finished, explanations, warnings, !isComplete);
         report.write(tests.store().directory(), command);
         return report;
@@ -275,10 +277,24 @@ public final class Sweep {
 
     private TestFigures measureAndRecord(Point point) throws IOException, InterruptedException {
         try (Closeable _ = tests.store().watch(point)) {
-            TestFigures figures = tests.measure(point, watched());
+            List<String> before = isSameProgram ? List.of() : interpreters(point.series());
+            TestFigures figures = tests.measure(point, watched(), before.isEmpty() ? "" : before.getLast());
             tests.store().run().store(environment.get(), isSameProgram ? grid.programs() : programs);
             return figures;
         }
+    }
+
+    /** Returns the interpreter of each finished test of a series that had one. */
+    private List<String> interpreters(Series series) {
+        return Maps.filterKeys(finished, point -> point.series().equals(series)).values().stream()
+                .map(test -> test.condition(Conditions.INTERPRETER)).filter(name -> !name.isEmpty()).toList();
+    }
+
+    /** Returns a sentence if the tests of a series ran on several interpreters. */
+    private Stream<String> mixedInterpreters(Series series) {
+        List<String> all = interpreters(series).stream().distinct().toList();
+        return all.size() < 2 ? Stream.empty() : Stream.of("The tests of " + grid.label(series) + " ran on "
+                + String.join(", and on ", all) + ". They were pooled because of --same-program.");
     }
 
     /** Returns the files whose change ends the sweep. The record notes a change of any other, for the report. */

@@ -161,6 +161,11 @@ public record SweepDirectory(Path directory) {
         return Files.exists(StoredResults.file(latest(point)));
     }
 
+    /** Returns the figures of a test that has results, before its {@link #end}. */
+    TestFigures pending(Point point) throws ExperimentException {
+        return new TestFigures(results(latest(point).resolve("results.json")).results());
+    }
+
     /** Marks a test as finished. It deletes the history of a valid one. */
     TestFigures end(Point point) throws IOException {
         Path test = latest(point).toRealPath();
@@ -216,16 +221,15 @@ public record SweepDirectory(Path directory) {
 
     /** Returns the figures of a test, or null if it has not finished. */
     TestFigures figures(Point point) throws ExperimentException {
-        return Files.exists(finished(point)) ? new TestFigures(results(point).results()) : null;
+        return Files.exists(finished(point)) ? new TestFigures(results(finished(point)).results()) : null;
     }
 
     /** Returns why a finished test is not valid, or has no verdict. */
     String reason(Point point) throws ExperimentException {
-        return results(point).reason();
+        return results(finished(point)).reason();
     }
 
-    private StoredResults results(Point point) throws ExperimentException {
-        Path file = finished(point);
+    private static StoredResults results(Path file) throws ExperimentException {
         try {
             return StoredResults.read(file, "'" + file + "'");
         } catch (NotATestException e) {

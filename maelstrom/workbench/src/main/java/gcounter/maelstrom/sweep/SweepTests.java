@@ -60,13 +60,21 @@ public final class SweepTests {
      * Runs a test, and stores its results.
      *
      * @param programs as they were when the sweep began
+     * @param interpreter the one that the node must run on; empty for any
      */
-    TestFigures measure(Point point, Fingerprint programs) throws IOException, InterruptedException {
+    TestFigures measure(Point point, Fingerprint programs, String interpreter)
+            throws IOException, InterruptedException {
         Path directory = store.begin(point);
         int status = grid.isUnderJepsen() ? runUnderJepsen(point, directory) : run(point, directory);
         programs.requireUnchanged(AFTER_A_CHANGE);
         if (status > LAST_VERDICT || !store.hasResults(point)) {
             throw failure(point, status, directory, "\nThe test's files are in " + directory);
+        }
+        String used = store.pending(point).condition(Conditions.INTERPRETER);
+        if (!interpreter.isEmpty() && !used.isEmpty() && !used.equals(interpreter)) {
+            throw new ExperimentException(point.label() + " now runs on " + used + ", and its stored tests ran on "
+                    + interpreter + ". Start a new sweep, or go back to that interpreter and add --resume. If it does "
+                    + "not matter, add --resume --same-program.");
         }
         return store.end(point);
     }
@@ -138,10 +146,15 @@ public final class SweepTests {
         AtomicFile.write(store.latest(point).resolve("results.json"), results.toPrettyString() + "\n");
     }
 
-    private Conditions conditions(Point point) throws InterruptedException {
+    /** Adds the conditions that only a test of the workbench can observe. */
+    private Conditions conditions(Point point) throws IOException, InterruptedException {
         Conditions conditions = grid.conditions(point.series());
+        if (!trials.containsKey(point.series())) {
+            warmUp(point);
+        }
         TestFigures trial = trials.get(point.series());
         return trial == null ? conditions : conditions.with(Conditions.JAVA, trial.condition(Conditions.JAVA))
+                .with(Conditions.INTERPRETER, trial.condition(Conditions.INTERPRETER))
                 .with(Conditions.IGNORED, trial.condition(Conditions.IGNORED));
     }
 

@@ -156,6 +156,27 @@ class SweepIT {
         assertThat(err.toString()).contains("1 of 1 tests have been run before.");
     }
 
+    /** A copy of the shell stands for the interpreter, and the node's first line is the same throughout. */
+    @Test
+    @Thorough
+    void poolsTwoInterpretersOnlyIfAskedTo() throws Exception {
+        Path chosen = directory.resolve("python");
+        Programs.write(bin, "#!" + chosen + "\n" + Files.readString(bin).replace("exec ", "") + "exit\n");
+        Files.createSymbolicLink(chosen, Files.copy(Path.of("/bin/sh"), directory.resolve("python3.11")));
+        assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isZero();
+        Files.delete(chosen);
+        Files.createSymbolicLink(chosen, Files.copy(Path.of("/bin/sh"), directory.resolve("python3.13")));
+
+        assertThat(sweep("--name", "mine", "--rate", "100", "--repeat", "2", "--resume", "--", "correct"))
+                .isEqualTo(255);
+        assertThat(err.toString()).containsSubsequence("now runs on python3.13", "python3.11", "--same-program");
+        assertThat(directory.resolve("store/sweep/mine/002-good-100-2/results.json")).doesNotExist();
+
+        assertThat(sweep("--name", "mine", "--rate", "100", "--repeat", "2", "--resume", "--same-program", "--",
+                "correct")).isZero();
+        assertThat(directory.resolve("store/sweep/mine/report.md")).content().contains("python3.11", "python3.13");
+    }
+
     /** Runs the sweep "mine" in a process that has one more variable, and returns its log. */
     private Path startUnder(String variable, String value) throws Exception {
         List<String> command =

@@ -4,6 +4,7 @@ import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.CpuClock;
+import gcounter.lab.program.Interpreter;
 import gcounter.services.message.JsonBuffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -219,10 +220,11 @@ public final class Cluster {
         return nodes.stream().map(NodeProcess::cpuSeconds).toList();
     }
 
-    /** Adds what the first node has made of its settings: its JVM, and the arguments that it has ignored. */
+    /** Adds what the first node has made of its settings: its JVM or interpreter, and its ignored arguments. */
     public Conditions withEffects(Conditions conditions) throws IOException {
         Matcher ignored = IGNORED.matcher(stderr(0).slice(0, STDERR_BYTES).asCharSource(StandardCharsets.UTF_8).read());
         return conditions.with(Conditions.JAVA, nodes.getFirst().java())
+                .with(Conditions.INTERPRETER, Interpreter.among(nodes.getFirst().processes()))
                 .with(Conditions.IGNORED, ignored.find() ? ignored.group(1) : "");
     }
 

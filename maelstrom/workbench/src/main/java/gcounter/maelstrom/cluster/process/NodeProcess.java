@@ -167,10 +167,14 @@ final class NodeProcess {
 
     /** Returns the value of {@link Conditions#JAVA}. */
     String java() {
-        Optional<String> java = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .flatMap(each -> each.info().command().stream()).filter(command -> command.endsWith("/java"))
-                .findFirst();
+        Optional<String> java = processes().flatMap(each -> each.info().command().stream())
+                .filter(command -> command.endsWith("/java")).findFirst();
         return java.orElse(process.isAlive() && !dismissed ? Conditions.NO_JAVA : "");
+    }
+
+    /** Returns the process and its descendants. */
+    Stream<ProcessHandle> processes() {
+        return Stream.concat(Stream.of(process.toHandle()), process.descendants());
     }
 
     /** Records the child processes, because they can't be listed once their parent has exited. */

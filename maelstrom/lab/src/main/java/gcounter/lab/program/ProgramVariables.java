@@ -8,89 +8,84 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Records what a program takes from its environment: the variables that it may read, and its interpreters. A value may
- * be a password, and the record of a run gets published. So of a value that {@link Secrets} would hide, it has only an
- * HMAC, whose key stays in the user's cache. Thread-safe.
+ * The environment variables that a program may read. A value may be a password, and the record of a run gets published.
+ * So of a value that {@link Secrets} would hide, it has only an HMAC, whose key stays in the user's cache. Thread-safe.
  */
-public final class ProgramEnvironment {
+public final class ProgramVariables {
     /** These differ between two terminals, or are compared in another way. */
     private static final Pattern IGNORED = Pattern.compile("_|PATH|(?:OLD)?PWD|HOME|USER|LOGNAME|SHELL|SHLVL|TTY|PS1"
             + "|HOSTNAME|TMPDIR|LANG|LANGUAGE|COLUMNS|LINES|DISPLAY|COLORTERM|STY|WINDOW|WINDOWID|JAVA_HOME|JDK"
             + "|(?:TERM|TMUX|SSH|XDG|LC|VIRTUAL_ENV|GCOUNTER)(?:_.*)?");
+    /** The C library reads these in any program. */
+    private static final Pattern OF_EVERY_PROGRAM = Pattern.compile("LD_PRELOAD|MALLOC_.*");
+    private static final Pattern OF_A_JVM = Pattern.compile("\\.(?:jar|class|java)$");
     /** Begins an HMAC. A number that identifies its key follows. */
     private static final String KEYED = "hmac ";
 
     private final Map<String, String> environment;
     private final Supplier<byte[]> key = Suppliers.memoize(this::readKey);
 
-    public ProgramEnvironment(Map<String, String> environment) {
+    public ProgramVariables(Map<String, String> environment) {
         this.environment = environment;
     }
 
-    /** Returns the entries for the files of a program, by names such as {@code $DELAY}. */
-    public Map<String, String> ofFiles(Collection<Path> files) {
-        Map<String, String> entries = new HashMap<>();
-        List<String> names = new ArrayList<>();
-        for (Path file : files) {
-            names.addAll(namedIn(file));
+    /** Returns the names of those that a program with these files may read. */
+    public List<String> readBy(Collection<Path> files) {
+        List<String> names = environment.keySet().stream().filter(IGNORED.asMatchPredicate().negate()).toList();
+        Set<String> read = new TreeSet<>();
+        names.stream().filter(OF_EVERY_PROGRAM.asMatchPredicate()).forEach(read::add);
+        files.forEach(file -> names.stream().filter(namedIn(file)).forEach(read::add));
+        if (files.stream().noneMatch(ProgramVariables::hasKnownRuntime)) { // such as a wrapper of mvn or "go run"
+            names.stream().filter(ProgramVariables::isOfAnyRuntime).forEach(read::add);
         }
-        List<String> options = List.copyOf(Conditions.variablesIn(environment).keySet());
-        for (String command : files.stream().map(Script::of).flatMap(Script::commands).distinct().toList()) {
-            if (Interpreter.ofCommand(command).isPresent()) {
-                find(command).ifPresent(executable -> entries.put("the version of " + command,
-                        Interpreter.version(executable, environment)));
-            } else { // as MAVEN_OPTS for mvn, or GOGC for go
-                find(command).ifPresent(tool -> names.addAll(containedIn(tool, options)));
+        return List.copyOf(read);
+    }
+
+    private static boolean isOfAnyRuntime(String name) {
+        return Secrets.isRecorded(name) || Stream.of(Interpreter.values()).anyMatch(one -> one.reads(name));
+    }
+
+    private static boolean hasKnownRuntime(Path file) {
+        Script script = Script.of(file);
+        return script.interpreter().isPresent() || isCompiled(file, script) || OF_A_JVM.matcher(file.toString()).find();
+    }
+
+    /** Leaves out the file of Python, as in a venv, because that has nearly every short name. */
+    private static boolean isCompiled(Path file, Script script) {
+        boolean isPython = Interpreter.ofCommand(file.toString()).equals(Optional.of(Interpreter.PYTHON));
+        return !script.isCode() && !isPython && Files.isExecutable(file) && Files.isReadable(file);
+    }
+
+    private static Predicate<String> namedIn(Path file) {
+        Script script = Script.of(file);
+        if (isCompiled(file, script)) {
+            try { // a compiler may leave nothing between its strings
+                return Files.readString(file, StandardCharsets.ISO_8859_1)::contains;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
-        entries.putAll(ofVariables(names));
-        return entries;
+        Set<String> named = script.variables();
+        Optional<Interpreter> interpreter = script.interpreter();
+        return name -> named.contains(name) || interpreter.filter(one -> one.reads(name)).isPresent();
     }
 
-    private Optional<Path> find(String command) {
-        return command.startsWith("/") ? Optional.of(Path.of(command)) : SearchPath.find(command, environment);
-    }
-
-    private List<String> namedIn(Path file) {
-        List<String> names = environment.keySet().stream().filter(IGNORED.asMatchPredicate().negate()).toList();
-        Script script = Script.of(file);
-        if (script.isCode() || !Files.isExecutable(file)) {
-            Set<String> named = script.variables();
-            Predicate<String> isImplied = name -> script.interpreter().filter(one -> one.reads(name)).isPresent();
-            return names.stream().filter(isImplied.or(named::contains)).toList();
-        }
-        // Python's file, as in a venv, has nearly every short name. A file named node may be the user's.
-        boolean isPython = Interpreter.ofCommand(file.toString()).equals(Optional.of(Interpreter.PYTHON));
-        return isPython ? List.of() : containedIn(file, names);
-    }
-
-    /** A compiler may leave nothing between its strings, so any part of a word counts. */
-    private static List<String> containedIn(Path file, List<String> names) {
-        if (names.isEmpty() || !Files.isRegularFile(file) || !Files.isReadable(file)) {
-            return List.of();
-        }
-        try {
-            return names.stream().filter(Files.readString(file, StandardCharsets.ISO_8859_1)::contains).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Returns the entries for those of the variables that are set. */
-    public Map<String, String> ofVariables(List<String> names) {
+    /** Returns what a record may keep of those variables that are set, by names such as {@code $DELAY}. */
+    public Map<String, String> recordOf(List<String> names) {
         Map<String, String> shown = Conditions.variablesIn(environment);
         Map<String, String> entries = new HashMap<>();
         for (String name : names) {
