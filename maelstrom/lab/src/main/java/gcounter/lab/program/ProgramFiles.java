@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  */
 public record ProgramFiles(Path program, String script, Set<Path> files) {
     private static final int LEVELS = 4;
+    /** Each test searches its program several times, and a search of a megabyte takes a second or two. */
+    private static final int LARGEST_SEARCHED = 1 << 20;
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
     /** A relative import leaves out the extension. */
@@ -33,9 +35,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
             "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java"
             + "|.*/\\."); // the start of sed's s/.*/
     private static final Pattern SETTINGS = Pattern.compile(".*\\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)");
-    /** A path, and the variable that it may begin with. */
+    /** A path, and the variable that it may begin with. The last alternative is a name such as {@code .env}. */
     private static final Pattern NAME = Pattern.compile(
-            "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+)");
+            "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
 
@@ -43,13 +45,18 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     public static ProgramFiles of(Path program) {
         Set<Path> files = new TreeSet<>(Set.of(program.toAbsolutePath()));
         addNamed(files, program, List.of());
-        return new ProgramFiles(program, Script.of(program).code(), files);
+        return new ProgramFiles(program, code(program), files);
+    }
+
+    private static String code(Path file) {
+        Script script = Script.of(file);
+        return script.text().length() <= LARGEST_SEARCHED ? script.code() : "";
     }
 
     /** @param inherited the directories in which the scripts that have led here look for modules */
     private static void addNamed(Set<Path> files, Path script, List<Path> inherited) {
-        String code = Script.of(script).code();
-        String inputs = ScriptOutput.remove(code);
+        String code = code(script);
+        String inputs = ScriptOutput.remove(code).replace("dotenv", "dotenv '.env'"); // that library implies the name
         Path directory = script.toAbsolutePath().getParent();
         List<Path> usual = usualPlaces(directory);
         List<String> names = NAME.matcher(inputs).results()
@@ -83,6 +90,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
     /** Returns a path within the directory that its variable holds, if that is known and has such a file. */
     private static String expand(MatchResult name, String code, List<Path> usual) {
+        if (name.group("variable") == null) {
+            return name.group("path");
+        }
         return new ShellPaths(code).candidates(name).filter(path -> find(usual, path).isPresent()).findFirst()
                 .orElse(name.group("path"));
     }
@@ -136,8 +146,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     }
 
     boolean wrapsOurLauncher() {
-        return !isOurLauncher()
-                && files.stream().anyMatch(file -> Script.of(file).code().contains(JvmOptions.VARIANT_VARIABLE));
+        return !isOurLauncher() && files.stream().anyMatch(file -> code(file).contains(JvmOptions.VARIANT_VARIABLE));
     }
 
     /** Whether the program is a script that reads an environment variable, and does not merely set it. */

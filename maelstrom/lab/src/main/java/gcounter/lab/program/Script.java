@@ -17,10 +17,12 @@ import java.util.stream.Stream;
 /**
  * The text of a file, which may be a script or one of its libraries. Immutable.
  *
- * @param text only the first line if the file is large, such as a bundle. Empty if it is unreadable
+ * @param text up to where binary data begins. Empty if the file is unreadable
  */
 record Script(String extension, String text) {
-    private static final int LARGEST = 1 << 16;
+    /** Binary data shows within this many bytes. */
+    private static final int HEAD = 1 << 16;
+    private static final int LARGEST = 1 << 24;
     private static final Set<String> OF_THE_SHELL = Set.of("sh", "bash");
 
     private static final String LONG_STRING = "(?>(?s:\"\"\".*?\"\"\"|'''.*?'''))";
@@ -37,15 +39,20 @@ record Script(String extension, String text) {
 
     static Script of(Path file) {
         try {
-            return new Script(MoreFiles.getFileExtension(file), Files.isReadable(file) ? read(file) : "");
+            return new Script(MoreFiles.getFileExtension(file), Files.isReadable(file) ? text(file) : "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static String read(Path file) throws IOException {
-        String start = MoreFiles.asByteSource(file).slice(0, LARGEST).asCharSource(StandardCharsets.ISO_8859_1).read();
-        return start.length() < LARGEST ? start : start.substring(0, start.indexOf('\n') + 1);
+    private static String text(Path file) throws IOException {
+        String head = read(file, HEAD);
+        int binary = head.indexOf('\0');
+        return binary < 0 ? read(file, LARGEST) : head.substring(0, binary);
+    }
+
+    private static String read(Path file, int bytes) throws IOException {
+        return MoreFiles.asByteSource(file).slice(0, bytes).asCharSource(StandardCharsets.ISO_8859_1).read();
     }
 
     /** Returns false for settings, data and compiled programs. */

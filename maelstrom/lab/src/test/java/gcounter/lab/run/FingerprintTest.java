@@ -164,6 +164,12 @@ class FingerprintTest {
             start.py % from . import (~    store,~)                           % store/sweep/plot.py
             start.py % f(required=False,~  help="the store", x="settings.json") % settings.json
             start.py % open(~  join(here, "stats.txt"),~  "w")~"settings.json" % settings.json
+            start    % . "$here/.env"                                         % .env
+            start    % source .env                                            % .env
+            start    % exec node --env-file=.env .                            % .env
+            start.py % open(join(HERE, ".env"))                               % .env
+            start.py % from dotenv import load_dotenv                         % .env
+            start.js % read("settings.json", process.env.X, run().env)        % settings.json
             start    % exec java -cp out Node                                 % out/my/Node.class
             start    % exec java -cp "$(dirname "$0")/out:$MORE" my.Node      % out/my/Node.class
             start    % exec java --class-path "$here"/lib/* my.Node           % lib/node.jar
@@ -171,7 +177,7 @@ class FingerprintTest {
     void findsWhatAScriptReadsAndNothingElse(String name, String lines, String read) throws IOException {
         Path program = write(name, "#!/bin/sh\n" + lines.replace('~', '\n'));
         for (String file : List.of("stats.txt", "settings.json", "store/sweep/plot.py", "out/my/Node.class",
-                "lib/node.jar")) {
+                "lib/node.jar", ".env")) {
             write(file, "first");
         }
 
@@ -331,12 +337,15 @@ class FingerprintTest {
     }
 
     @Test
-    void aLargeBundleHasTheVariablesOfItsInterpreter() throws IOException {
-        Path bundle = writeProgram("bundle", "#!/usr/bin/env node\n" + "run();".repeat(20_000));
-        Map<String, String> variables =
-                Map.of("NODE_OPTIONS", "--jitless", "MAVEN_OPTS", "-Xint", "XDG_CACHE_HOME", directory.toString());
+    void aLargeBundleCountsLikeASmallScript() throws IOException {
+        Path bundle = writeProgram("bundle", "#!/usr/bin/env node\n" + "run();".repeat(20_000)
+                + "spin(process.env.SPIN, read('settings.json'))");
+        write("settings.json", "first");
+        Map<String, String> variables = Map.of("NODE_OPTIONS", "--jitless", "SPIN", "1", "MAVEN_OPTS", "-Xint",
+                "XDG_CACHE_HOME", directory.toString());
 
-        assertThat(Fingerprint.under(variables).with("", bundle).hashes()).containsOnlyKeys("bundle", "$NODE_OPTIONS");
+        assertThat(Fingerprint.under(variables).with("", bundle).hashes())
+                .containsOnlyKeys("bundle", "settings.json", "$NODE_OPTIONS", "$SPIN");
     }
 
     /** Whoever lacks the key gets another hash for the right guess. */
