@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /** The interpreters of scripts, apart from the shell. */
 public enum Interpreter {
-    PYTHON("(?:python|pypy)[\\d.]*", "py", "PYTHON(?!STARTUP)[A-Z]+|PYTHON_(?:GIL|JIT)"),
+    PYTHON("(?:python|pypy)[\\d.]*", "py",
+            "PYTHON(?:PATH|HOME|OPTIMIZE|UNBUFFERED|HASHSEED|(?:TRACE)?MALLOC|DEVMODE|ASYNCIODEBUG|_GIL|_JIT)"),
     RUBY("ruby[\\d.]*", "rb", "RUBY(?:OPT|LIB)|RUBY_(?:GC|YJIT)_.*"),
     JAVASCRIPT("node|nodejs|deno|bun", "js|cjs|mjs|ts", "NODE_(?:OPTIONS|PATH|COMPILE_CACHE)|UV_THREADPOOL_SIZE"),
     PERL("perl", "pm|pl", "PERL5(?:OPT|LIB)");

@@ -304,6 +304,7 @@ class FingerprintTest {
             start.py % getenv("HOSTNAME")                                                   % HOSTNAME       % false
             start.py % pass                                                                 % PYTHONOPTIMIZE % true
             start.py % pass                                                                 % PYTHONSTARTUP  % false
+            start.py % pass                                                        % PYTHONDONTWRITEBYTECODE % false
             start.py % pass                                                                 % NODE_OPTIONS   % false
             start.py % pass                                                                 % MAVEN_OPTS     % false
             start.js % run()                                                                % NODE_OPTIONS   % true
