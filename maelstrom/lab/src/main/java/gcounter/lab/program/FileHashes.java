@@ -82,6 +82,14 @@ public final class FileHashes {
         }
     }
 
+    /** Returns the hash of a script of the shell without its empty lines and its lines of comment. */
+    public static String withoutComments(Path script) {
+        Hasher digest = Hashing.sha256().newHasher();
+        ScriptText.of(script).text().lines().filter(line -> !line.matches("\\s*(?:#(?!!).*)?"))
+                .forEach(line -> digest.putString(line + "\n", StandardCharsets.UTF_8));
+        return text(digest);
+    }
+
     private static byte[] withoutLineNumbers(ZipFile jar, ZipEntry entry) throws IOException {
         // Stack maps follow from the code, and to make them again, all classes would have to be loaded.
         ClassFile classes = ClassFile.of(ClassFile.LineNumbersOption.DROP_LINE_NUMBERS,

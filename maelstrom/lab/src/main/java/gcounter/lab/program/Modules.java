@@ -33,7 +33,7 @@ public final class Modules {
 
     /** Returns the files of a script's kind beside it; none if it is not a script. */
     public static Set<Path> beside(Path script) {
-        return find(Script.of(script).kinds(), List.of(script.toAbsolutePath().getParent()), _ -> true, 0);
+        return find(ScriptText.of(script).kinds(), List.of(script.toAbsolutePath().getParent()), _ -> true, 0);
     }
 
     /**
@@ -44,7 +44,7 @@ public final class Modules {
     static Set<Path> imported(Path script, String code, List<Path> roots) {
         Set<String> words =
                 words(IMPORT.matcher(code).results().map(MatchResult::group).collect(Collectors.joining(" ")));
-        Set<String> kinds = new HashSet<>(Script.of(script).kinds());
+        Set<String> kinds = new HashSet<>(ScriptText.of(script).kinds());
         if (words.contains("-m") && code.contains("python")) {
             kinds.add("py");
         }

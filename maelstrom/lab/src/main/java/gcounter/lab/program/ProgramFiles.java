@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -40,16 +41,34 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
             "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
+    /** A program that a wrapper takes from the {@code PATH}. The JDK is a condition. */
+    private static final Pattern EXEC = Pattern.compile("\\bexec +(?!java\\b)(\\w[\\w.-]*)(?!\\S)");
 
     /** @param program an existing file */
     public static ProgramFiles of(Path program) {
+        return of(program, System.getenv());
+    }
+
+    static ProgramFiles of(Path program, Map<String, String> environment) {
         Set<Path> files = new TreeSet<>(Set.of(program.toAbsolutePath()));
         addNamed(files, program, List.of());
-        return new ProgramFiles(program, code(program), files);
+        String code = code(program);
+        if (files.size() == 1) {
+            onSearchPath(code, environment).filter(files::add).forEach(file -> addNamed(files, file, List.of()));
+        }
+        return new ProgramFiles(program, code, files);
+    }
+
+    /** Leaves out interpreters and the system's tools, such as {@code taskset}. */
+    private static Stream<Path> onSearchPath(String code, Map<String, String> environment) {
+        return EXEC.matcher(code).results().map(command -> command.group(1))
+                .filter(command -> Interpreter.ofCommand(command).isEmpty())
+                .flatMap(command -> SearchPath.find(command, environment).stream()).map(Path::toAbsolutePath)
+                .filter(file -> !file.startsWith("/usr/bin") && !file.startsWith("/bin"));
     }
 
     private static String code(Path file) {
-        Script script = Script.of(file);
+        ScriptText script = ScriptText.of(file);
         return script.text().length() <= LARGEST_SEARCHED ? script.code() : "";
     }
 
@@ -132,7 +151,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
 
     /** Returns whether a file is code that an interpreter or a JVM may get as its argument. */
     public static boolean isCode(Path file) {
-        return Files.isRegularFile(file) && (file.toString().endsWith(".jar") || Script.of(file).isCode());
+        return Files.isRegularFile(file) && (file.toString().endsWith(".jar") || ScriptText.of(file).isCode());
     }
 
     /** Returns whether a file has the extension of a program's settings. */
@@ -143,6 +162,13 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
     /** Returns whether the program is the launcher of our node or of a baseline. */
     boolean isOurLauncher() {
         return !modules().isEmpty() && reads(JvmOptions.LAUNCHER_VARIABLE);
+    }
+
+    /** Returns those of the files that are our launchers or their libraries. */
+    public Set<Path> ourScripts() {
+        return files.stream().filter(file -> new ProgramFiles(file, code(file), Set.of()).isOurLauncher())
+                .flatMap(launcher -> of(launcher).files.stream()).filter(file -> ScriptText.of(file).isCode())
+                .collect(Collectors.toSet());
     }
 
     boolean wrapsOurLauncher() {

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The environment variables that a program may read. A value may be a password, and the record of a run gets published.
- * So of a value that {@link Secrets} would hide, it has only an HMAC, whose key stays in the user's cache. Thread-safe.
+ * So it has only an HMAC, whose key stays in the user's cache, unless the value is one digit or {@link Secrets} would
+ * show it. Thread-safe.
  */
 public final class ProgramVariables {
     /** These differ between two terminals, or are compared in another way. */
@@ -60,18 +61,18 @@ public final class ProgramVariables {
     }
 
     private static boolean hasKnownRuntime(Path file) {
-        Script script = Script.of(file);
+        ScriptText script = ScriptText.of(file);
         return script.interpreter().isPresent() || isCompiled(file, script) || OF_A_JVM.matcher(file.toString()).find();
     }
 
     /** Leaves out the file of Python, as in a venv, because that has nearly every short name. */
-    private static boolean isCompiled(Path file, Script script) {
+    private static boolean isCompiled(Path file, ScriptText script) {
         boolean isPython = Interpreter.ofCommand(file.toString()).equals(Optional.of(Interpreter.PYTHON));
         return !script.isCode() && !isPython && Files.isExecutable(file) && Files.isReadable(file);
     }
 
     private static Predicate<String> namedIn(Path file) {
-        Script script = Script.of(file);
+        ScriptText script = ScriptText.of(file);
         if (isCompiled(file, script)) {
             try { // a compiler may leave nothing between its strings
                 return Files.readString(file, StandardCharsets.ISO_8859_1)::contains;
@@ -92,8 +93,8 @@ public final class ProgramVariables {
             String value = environment.get(name);
             boolean isSet = Secrets.isRecorded(name) ? shown.containsKey(name) : value != null;
             if (isSet) {
-                boolean isMasked = shown.getOrDefault(name, Secrets.MASK).contains(Secrets.MASK);
-                entries.put("$" + name, isMasked ? keyName() + hmac(name + "=" + value) : shown.get(name));
+                String plain = shown.getOrDefault(name, value.matches("\\d") ? value : Secrets.MASK); // as a switch's 1
+                entries.put("$" + name, plain.contains(Secrets.MASK) ? keyName() + hmac(name + "=" + value) : plain);
             }
         }
         return entries;

@@ -32,18 +32,22 @@ public final class Fingerprint {
     /**
      * @param name does not depend on the program's directory, because each build of a revision has its own
      * @param side follows each name
+     * @param isOurScript then its comments don't count, like those of our Java
      */
-    private record Use(Path file, String name, String side) {}
+    private record Use(Path file, String name, String side, boolean isOurScript) {
+        Map<String, String> bySource() {
+            return isOurScript ? Map.of(name, FileHashes.withoutComments(file)) : FileHashes.bySource(file, name);
+        }
+    }
 
     /** @param isNamed false for a module that the program merely could import */
     private record Part(String quickHash, Map<String, String> bySource, boolean isNamed) {
         static Part of(Use use, boolean isNamed) {
-            return new Part(FileHashes.of(List.of(use.file)), FileHashes.bySource(use.file, use.name), isNamed);
+            return new Part(FileHashes.of(List.of(use.file)), use.bySource(), isNamed);
         }
 
         boolean matches(Use use) {
-            return quickHash.equals(FileHashes.of(List.of(use.file)))
-                    || bySource.equals(FileHashes.bySource(use.file, use.name));
+            return quickHash.equals(FileHashes.of(List.of(use.file))) || bySource.equals(use.bySource());
         }
     }
 
@@ -59,13 +63,16 @@ public final class Fingerprint {
 
     /** @param side the variant that runs the program; empty if the run has no other */
     public Fingerprint with(String side, Path program) {
-        Set<Path> named = ProgramFiles.of(program).files();
+        ProgramFiles files = ProgramFiles.of(program);
+        Set<Path> named = files.files();
+        Set<Path> ours = files.ourScripts();
         Set<Path> all = new TreeSet<>(named);
         named.forEach(file -> all.addAll(Modules.beside(file)));
         Path directory = program.toAbsolutePath().getParent();
         Map<Use, Part> more = new LinkedHashMap<>(parts);
         for (Path file : all) {
-            Use use = new Use(file, directory.relativize(file).toString(), side.isEmpty() ? "" : " of " + side);
+            String name = directory.relativize(file).toString();
+            Use use = new Use(file, name, side.isEmpty() ? "" : " of " + side, ours.contains(file));
             more.computeIfAbsent(use, _ -> Part.of(use, named.contains(file)));
         }
         return with(more, environment.readBy(named));
@@ -75,7 +82,7 @@ public final class Fingerprint {
     public Fingerprint withJvm(String options) {
         Map<Use, Part> more = new LinkedHashMap<>(parts);
         for (Path file : JvmOptions.files(options)) {
-            more.computeIfAbsent(new Use(file, file.toString(), ""), use -> Part.of(use, true));
+            more.computeIfAbsent(new Use(file, file.toString(), "", false), use -> Part.of(use, true));
         }
         return with(more, JvmOptions.JAVA_VARIABLES);
     }

@@ -318,10 +318,10 @@ class FingerprintTest {
             start.sh % exec venv/bin/python3 logic.py                                       % DEBUG          % false
             start.py % pass                                                                 % LD_PRELOAD     % true
             start.sh % exec java -jar node.jar                                              % MAVEN_OPTS     % false
-            start.sh % exec mvn exec:java                                                   % MAVEN_OPTS     % true
+            start.sh % mvn exec:java                                                        % MAVEN_OPTS     % true
             start.sh % exec node .                                                          % NODE_OPTIONS   % true
             start.sh % exec "$BIN/compiled"                                                 % GOMAXPROCS     % true
-            start.sh % exec mvn exec:java                                                   % DEBUG          % false
+            start.sh % mvn exec:java                                                        % DEBUG          % false
             """)
     void eachLanguageNamesItsVariablesInItsOwnWay(String name, String lines, String variable, boolean counts)
             throws IOException {
@@ -335,6 +335,28 @@ class FingerprintTest {
 
         assertThat(Fingerprint.under(variables).with("", program).hashes().containsKey("$" + variable))
                 .isEqualTo(counts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.sh, '\n  # a remark\n', false", "counter, '\n# a remark', false", "node.sh, '\nx=-Xint', true",
+        "wrapper, '\n# a remark', true"})
+    void aCommentInOurLauncherIsNoChange(String edited, String more, boolean counts) throws IOException {
+        write("node.sh", "run");
+        writeProgram("counter", "#!/bin/sh\n. ./node.sh\nrun counter/target/counter-app.jar $COUNTER_JAVA_OPTS");
+        Path wrapper = write("wrapper", "#!/bin/sh\nexec ./counter");
+        Fingerprint first = NONE.with("", wrapper);
+
+        Files.writeString(directory.resolve(edited), more, StandardOpenOption.APPEND);
+
+        assertThat(NONE.with("", wrapper).changesSince(first.hashes())).isEqualTo(counts ? List.of(edited) : List.of());
+        assertThat(catchThrowable(() -> first.requireUnchanged("")) != null).isEqualTo(counts);
+    }
+
+    @Test
+    void aSwitchNeedsNoKey() throws IOException {
+        Fingerprint fingerprint = Fingerprint.under(Map.of("PYTHONUNBUFFERED", "1")).with("", write("node.py", "pass"));
+
+        assertThat(fingerprint.hashes()).containsEntry("$PYTHONUNBUFFERED", "1");
     }
 
     @Test
@@ -369,7 +391,7 @@ class FingerprintTest {
     void theFirstHashedVariableIsNoChangeOfTheKey() throws IOException {
         Path node = write("node.py", "os.getenv('DELAY')");
         Fingerprint unset = NONE.with("", node);
-        Map<String, String> variables = Map.of("DELAY", "5", "XDG_CACHE_HOME", directory.toString());
+        Map<String, String> variables = Map.of("DELAY", "50", "XDG_CACHE_HOME", directory.toString());
         Fingerprint set = Fingerprint.under(variables).with("", node);
 
         assertThat(set.changesSince(unset.hashes())).containsExactly("$DELAY");

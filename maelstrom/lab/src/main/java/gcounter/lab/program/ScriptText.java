@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param text up to where binary data begins. Empty if the file is unreadable
  */
-record Script(String extension, String text) {
+record ScriptText(String extension, String text) {
     /** Binary data shows within this many bytes. */
     private static final int HEAD = 1 << 16;
     private static final int LARGEST = 1 << 24;
@@ -37,9 +37,9 @@ record Script(String extension, String text) {
     private static final Pattern MEMBER = Pattern.compile("\\.\\w+");
     private static final Pattern REFERENCE = Pattern.compile("(?<=\\$|\\$\\{)\\w+");
 
-    static Script of(Path file) {
+    static ScriptText of(Path file) {
         try {
-            return new Script(MoreFiles.getFileExtension(file), Files.isReadable(file) ? text(file) : "");
+            return new ScriptText(MoreFiles.getFileExtension(file), Files.isReadable(file) ? text(file) : "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
