@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -82,10 +83,12 @@ public final class FileHashes {
         }
     }
 
-    /** Returns the hash of a script of the shell without its empty lines and its lines of comment. */
-    public static String withoutComments(Path script) {
+    /** Returns the hash of a script without its comments and empty lines. */
+    public static String withoutComments(Path file) {
+        ScriptText script = ScriptText.of(file);
+        Stream<String> shebang = script.text().lines().limit(1).filter(line -> line.startsWith("#!"));
         Hasher digest = Hashing.sha256().newHasher();
-        ScriptText.of(script).text().lines().filter(line -> !line.matches("\\s*(?:#(?!!).*)?"))
+        Stream.concat(shebang, script.code().lines()).map(String::stripTrailing).filter(line -> !line.isEmpty())
                 .forEach(line -> digest.putString(line + "\n", StandardCharsets.UTF_8));
         return text(digest);
     }

@@ -41,8 +41,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
             "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
-    /** A program that a wrapper takes from the {@code PATH}. The JDK is a condition. */
-    private static final Pattern EXEC = Pattern.compile("\\bexec +(?!java\\b)(\\w[\\w.-]*)(?!\\S)");
+    /** A word that only the node's arguments follow. A tool such as {@code npm start} has a command after it. */
+    private static final Pattern LAST_COMMAND = Pattern.compile("(?<= )\\w[\\w.-]*(?= *$| +(?:\"?\\$[@*]|--))");
 
     /** @param program an existing file */
     public static ProgramFiles of(Path program) {
@@ -53,18 +53,22 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         Set<Path> files = new TreeSet<>(Set.of(program.toAbsolutePath()));
         addNamed(files, program, List.of());
         String code = code(program);
-        if (files.size() == 1) {
-            onSearchPath(code, environment).filter(files::add).forEach(file -> addNamed(files, file, List.of()));
+        for (Path file : onSearchPath(code, environment)) {
+            if (files.add(file)) {
+                addNamed(files, file, List.of());
+            }
         }
         return new ProgramFiles(program, code, files);
     }
 
-    /** Leaves out interpreters and the system's tools, such as {@code taskset}. */
-    private static Stream<Path> onSearchPath(String code, Map<String, String> environment) {
-        return EXEC.matcher(code).results().map(command -> command.group(1))
-                .filter(command -> Interpreter.ofCommand(command).isEmpty())
-                .flatMap(command -> SearchPath.find(command, environment).stream()).map(Path::toAbsolutePath)
-                .filter(file -> !file.startsWith("/usr/bin") && !file.startsWith("/bin"));
+    /** Returns the nodes that a wrapper takes from the {@code PATH}, without interpreters and the system's tools. */
+    private static List<Path> onSearchPath(String code, Map<String, String> environment) {
+        return code.lines().filter(line -> line.contains("exec "))
+                .flatMap(line -> LAST_COMMAND.matcher(line).results()).map(MatchResult::group)
+                .filter(command -> !command.equals("java") && Interpreter.ofCommand(command).isEmpty())
+                .flatMap(command -> SearchPath.find(command, environment).stream()).filter(Files::isRegularFile)
+                .map(Path::toAbsolutePath).filter(file -> !file.startsWith("/usr/bin") && !file.startsWith("/bin"))
+                .toList();
     }
 
     private static String code(Path file) {

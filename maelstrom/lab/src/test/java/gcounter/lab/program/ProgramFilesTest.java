@@ -16,15 +16,16 @@ class ProgramFilesTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"counter, true", "python3, false", "java, false", "env, false"})
+    @CsvSource({"counter, true", "taskset -c 0 counter --ack local, true", "npm start, false", "python3, false",
+        "java, false", "env, false"})
     void findsTheProgramThatAWrapperTakesFromThePath(String command, boolean counts) throws IOException {
         Path bin = Files.createDirectories(directory.resolve("far/away"));
-        for (String name : List.of("counter", "python3", "java")) {
+        for (String name : List.of("counter", "npm", "python3", "java")) {
             assertThat(Files.writeString(bin.resolve(name), "first").toFile().setExecutable(true)).isTrue();
         }
         Path wrapper = Files.writeString(directory.resolve("start"), "#!/bin/sh\nexec " + command + " \"$@\"");
 
         assertThat(ProgramFiles.of(wrapper, Map.of("PATH", bin + ":/usr/bin")).files())
-                .containsExactlyElementsOf(counts ? List.of(bin.resolve(command), wrapper) : List.of(wrapper));
+                .containsExactlyElementsOf(counts ? List.of(bin.resolve("counter"), wrapper) : List.of(wrapper));
     }
 }

@@ -339,7 +339,7 @@ class FingerprintTest {
 
     @ParameterizedTest
     @CsvSource({"node.sh, '\n  # a remark\n', false", "counter, '\n# a remark', false", "node.sh, '\nx=-Xint', true",
-        "wrapper, '\n# a remark', true"})
+        "node.sh, ' # a remark', false", "node.sh, ' \"a # word\"', true", "wrapper, '\n# a remark', true"})
     void aCommentInOurLauncherIsNoChange(String edited, String more, boolean counts) throws IOException {
         write("node.sh", "run");
         writeProgram("counter", "#!/bin/sh\n. ./node.sh\nrun counter/target/counter-app.jar $COUNTER_JAVA_OPTS");
