@@ -41,8 +41,6 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
             "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
-    /** A word that only the node's arguments follow. A tool such as {@code npm start} has a command after it. */
-    private static final Pattern LAST_COMMAND = Pattern.compile("(?<= )\\w[\\w.-]*(?= *$| +(?:\"?\\$[@*]|--))");
 
     /** @param program an existing file */
     public static ProgramFiles of(Path program) {
@@ -53,22 +51,17 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         Set<Path> files = new TreeSet<>(Set.of(program.toAbsolutePath()));
         addNamed(files, program, List.of());
         String code = code(program);
-        for (Path file : onSearchPath(code, environment)) {
-            if (files.add(file)) {
-                addNamed(files, file, List.of());
-            }
+        if (!isLauncher(program)) {
+            launchersOnPath(code, environment).forEach(launcher -> files.addAll(of(launcher).files));
         }
         return new ProgramFiles(program, code, files);
     }
 
-    /** Returns the nodes that a wrapper takes from the {@code PATH}, without interpreters and the system's tools. */
-    private static List<Path> onSearchPath(String code, Map<String, String> environment) {
-        return code.lines().filter(line -> line.contains("exec "))
-                .flatMap(line -> LAST_COMMAND.matcher(line).results()).map(MatchResult::group)
-                .filter(command -> !command.equals("java") && Interpreter.ofCommand(command).isEmpty())
-                .flatMap(command -> SearchPath.find(command, environment).stream()).filter(Files::isRegularFile)
-                .map(Path::toAbsolutePath).filter(file -> !file.startsWith("/usr/bin") && !file.startsWith("/bin"))
-                .toList();
+    /** Other programs on the {@code PATH} don't count, because they may be tools such as npm. */
+    private static Stream<Path> launchersOnPath(String code, Map<String, String> environment) {
+        return Stream.of(code.split("[\\s;|&]+")).filter(word -> word.matches("[\\w-]+")).distinct()
+                .flatMap(word -> SearchPath.find(word, environment).stream()).filter(Files::isRegularFile)
+                .filter(ProgramFiles::isLauncher);
     }
 
     private static String code(Path file) {
@@ -168,9 +161,13 @@ public record ProgramFiles(Path program, String script, Set<Path> files) {
         return !modules().isEmpty() && reads(JvmOptions.LAUNCHER_VARIABLE);
     }
 
+    private static boolean isLauncher(Path file) {
+        return new ProgramFiles(file, code(file), Set.of()).isOurLauncher();
+    }
+
     /** Returns those of the files that are our launchers or their libraries. */
     public Set<Path> ourScripts() {
-        return files.stream().filter(file -> new ProgramFiles(file, code(file), Set.of()).isOurLauncher())
+        return files.stream().filter(ProgramFiles::isLauncher)
                 .flatMap(launcher -> of(launcher).files.stream()).filter(file -> ScriptText.of(file).isCode())
                 .collect(Collectors.toSet());
     }

@@ -107,6 +107,13 @@ public final class Fingerprint {
         return hashes(parts);
     }
 
+    /** Returns the hashes without the modules that are new since a record, because they may go again. */
+    public Map<String, String> hashesSince(Map<String, String> recorded) {
+        Set<String> named = hashes(Maps.filterValues(parts, Part::isNamed)).keySet();
+        return Maps.filterKeys(hashes(),
+                name -> recorded.isEmpty() || recorded.containsKey(name) || named.contains(name));
+    }
+
     /** Two jars may have the same source, and two programs a file of the same name. */
     private Map<String, String> hashes(Map<Use, Part> some) {
         Map<String, Set<String>> byName = new HashMap<>();

@@ -73,7 +73,8 @@ public record RunDirectory(Path results, boolean isResumed) {
             excused.addAll(stored.excused());
             excused.addAll(programs.changesSince(stored.files()));
         });
-        now.withPrograms(programs.hashes(), List.copyOf(excused)).write(Environment.beside(results));
+        Map<String, String> hashes = programs.hashesSince(earlier().map(Environment::files).orElse(Map.of()));
+        now.withPrograms(hashes, List.copyOf(excused)).write(Environment.beside(results));
     }
 
     /** Returns a sentence for each change of the machine or the variables, which keeps rounds from being pooled. */

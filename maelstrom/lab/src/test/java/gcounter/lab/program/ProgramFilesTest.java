@@ -16,14 +16,17 @@ class ProgramFilesTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"counter, true", "taskset -c 0 counter --ack local, true", "npm start, false", "python3, false",
-        "java, false", "env, false"})
-    void findsTheProgramThatAWrapperTakesFromThePath(String command, boolean counts) throws IOException {
+    @CsvSource({"exec counter, true", "exec taskset -c 0 counter --ack local, true", "counter $OPTS, true",
+        "exec npm --silent start --, false", "exec ./other/counter, false"})
+    void findsOnlyOurLauncherOnThePath(String command, boolean counts) throws IOException {
         Path bin = Files.createDirectories(directory.resolve("far/away"));
-        for (String name : List.of("counter", "npm", "python3", "java")) {
-            assertThat(Files.writeString(bin.resolve(name), "first").toFile().setExecutable(true)).isTrue();
+        Map<String, String> programs =
+                Map.of("counter", "run counter/target/counter-app.jar $COUNTER_JAVA_OPTS", "npm", "run");
+        for (Map.Entry<String, String> program : programs.entrySet()) {
+            Path file = Files.writeString(bin.resolve(program.getKey()), "#!/bin/sh\n" + program.getValue());
+            assertThat(file.toFile().setExecutable(true)).isTrue();
         }
-        Path wrapper = Files.writeString(directory.resolve("start"), "#!/bin/sh\nexec " + command + " \"$@\"");
+        Path wrapper = Files.writeString(directory.resolve("start"), "#!/bin/sh\n" + command + " \"$@\"");
 
         assertThat(ProgramFiles.of(wrapper, Map.of("PATH", bin + ":/usr/bin")).files())
                 .containsExactlyElementsOf(counts ? List.of(bin.resolve("counter"), wrapper) : List.of(wrapper));

@@ -56,6 +56,19 @@ class RunDirectoryTest {
         assertThat(run.earlier().orElseThrow().excused()).containsExactly("node");
     }
 
+    /** As when the user switches to a branch with another script, and back. */
+    @Test
+    void aModuleMayComeAndGo() throws IOException {
+        Files.writeString(node, "#!/usr/bin/python3");
+        run.store(environment("abc", Map.of()), programs());
+        Path plot = Files.writeString(directory.resolve("plot.py"), "pass");
+        run.store(environment("abc", Map.of()), programs());
+
+        Files.delete(plot);
+
+        assertThat(run.programChange(programs())).isEmpty();
+    }
+
     @Test
     void aRecordWithoutFilesProvesNothing() throws IOException {
         assertThat(run.programChange(programs())).isPresent();
