@@ -109,9 +109,13 @@ public final class Fingerprint {
 
     /** Returns the hashes without the modules that are new since a record, because they may go again. */
     public Map<String, String> hashesSince(Map<String, String> recorded) {
-        Set<String> named = hashes(Maps.filterValues(parts, Part::isNamed)).keySet();
-        return Maps.filterKeys(hashes(),
-                name -> recorded.isEmpty() || recorded.containsKey(name) || named.contains(name));
+        return recorded.isEmpty() ? hashes() : Maps.filterKeys(hashes(), recordedOrNamed(recorded)::contains);
+    }
+
+    private Set<String> recordedOrNamed(Map<String, String> recorded) {
+        Set<String> names = new TreeSet<>(recorded.keySet());
+        names.addAll(hashes(Maps.filterValues(parts, Part::isNamed)).keySet());
+        return names;
     }
 
     /** Two jars may have the same source, and two programs a file of the same name. */
@@ -129,8 +133,7 @@ public final class Fingerprint {
      * unchanged program does not import it.
      */
     public List<String> changesSince(Map<String, String> recorded) {
-        Set<String> names = new TreeSet<>(recorded.keySet());
-        names.addAll(hashes(Maps.filterValues(parts, Part::isNamed)).keySet());
+        Set<String> names = recordedOrNamed(recorded);
         Map<String, String> now = hashes();
         names.removeIf(name -> Objects.equals(now.get(name), recorded.get(name)));
         return names.stream().map(name -> {

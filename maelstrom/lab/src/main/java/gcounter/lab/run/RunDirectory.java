@@ -69,11 +69,12 @@ public record RunDirectory(Path results, boolean isResumed) {
     /** Writes the record. It notes the files that have changed since the last one, because the run has gone on. */
     public void store(Environment now, Fingerprint programs) throws IOException {
         Set<String> excused = new TreeSet<>();
-        earlier().ifPresent(stored -> {
+        Optional<Environment> earlier = earlier();
+        earlier.ifPresent(stored -> {
             excused.addAll(stored.excused());
             excused.addAll(programs.changesSince(stored.files()));
         });
-        Map<String, String> hashes = programs.hashesSince(earlier().map(Environment::files).orElse(Map.of()));
+        Map<String, String> hashes = programs.hashesSince(earlier.map(Environment::files).orElse(Map.of()));
         now.withPrograms(hashes, List.copyOf(excused)).write(Environment.beside(results));
     }
 
