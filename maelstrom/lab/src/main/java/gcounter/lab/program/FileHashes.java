@@ -86,9 +86,9 @@ public final class FileHashes {
     /** Returns the hash of a script without its comments and empty lines. */
     public static String withoutComments(Path file) {
         ScriptText script = ScriptText.of(file);
-        Stream<String> shebang = script.text().lines().limit(1).filter(line -> line.startsWith("#!"));
         Hasher digest = Hashing.sha256().newHasher();
-        Stream.concat(shebang, script.code().lines()).map(String::stripTrailing).filter(line -> !line.isEmpty())
+        Stream.concat(script.shebang(), script.code().lines()).map(String::stripTrailing)
+                .filter(line -> !line.isEmpty())
                 .forEach(line -> digest.putString(line + "\n", StandardCharsets.UTF_8));
         return text(digest);
     }

@@ -39,12 +39,13 @@ public final class Modules {
     /**
      * Returns the modules whose names are in the imports of a script, and those in directories with such names.
      *
+     * @param ownKinds the extensions of the script's kind
      * @param roots the directories to search
      */
-    static Set<Path> imported(Path script, String code, List<Path> roots) {
+    static Set<Path> imported(Set<String> ownKinds, String code, List<Path> roots) {
         Set<String> words =
                 words(IMPORT.matcher(code).results().map(MatchResult::group).collect(Collectors.joining(" ")));
-        Set<String> kinds = new HashSet<>(ScriptText.of(script).kinds());
+        Set<String> kinds = new HashSet<>(ownKinds);
         if (words.contains("-m") && code.contains("python")) {
             kinds.add("py");
         }
@@ -58,7 +59,7 @@ public final class Modules {
         List<String> entries = CLASS_PATH.matcher(code).results()
                 .flatMap(path -> Stream.of(NO_PATH.matcher(path.group(1)).replaceAll("").split(":", -1)))
                 .filter(entry -> entry.matches("[\\w./-]+")).toList();
-        return find(Set.of("class", "jar"), ProgramFiles.directories(places, entries), _ -> true, JAVA_LEVELS);
+        return find(Set.of("class", "jar"), NamedFiles.directories(places, entries), _ -> true, JAVA_LEVELS);
     }
 
     /** Returns the words that could name a module or a directory. */

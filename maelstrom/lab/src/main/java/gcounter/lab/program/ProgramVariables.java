@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The environment variables that a program may read. A value may be a password, and the record of a run gets published.
@@ -32,8 +30,7 @@ public final class ProgramVariables {
             + "|HOSTNAME|TMPDIR|LANG|LANGUAGE|COLUMNS|LINES|DISPLAY|COLORTERM|STY|WINDOW|WINDOWID|JAVA_HOME|JDK"
             + "|(?:TERM|TMUX|SSH|XDG|LC|VIRTUAL_ENV|GCOUNTER)(?:_.*)?");
     /** The C library reads these in any program. */
-    private static final Pattern OF_EVERY_PROGRAM = Pattern.compile("LD_PRELOAD|MALLOC_.*");
-    private static final Pattern OF_A_JVM = Pattern.compile("\\.(?:jar|class|java)$");
+    public static final Pattern OF_EVERY_PROGRAM = Pattern.compile("LD_PRELOAD|MALLOC_.*");
     /** Begins an HMAC. A number that identifies its key follows. */
     private static final String KEYED = "hmac ";
 
@@ -44,34 +41,23 @@ public final class ProgramVariables {
         this.environment = environment;
     }
 
-    /** Returns the names of those that a program with these files may read. */
-    public List<String> readBy(Collection<Path> files) {
+    /** Returns the names of those that a program may read. */
+    public List<String> readBy(ProgramFiles program) {
         List<String> names = environment.keySet().stream().filter(IGNORED.asMatchPredicate().negate()).toList();
         Set<String> read = new TreeSet<>();
         names.stream().filter(OF_EVERY_PROGRAM.asMatchPredicate()).forEach(read::add);
-        files.forEach(file -> names.stream().filter(namedIn(file)).forEach(read::add));
-        if (files.stream().noneMatch(ProgramVariables::hasKnownRuntime)) { // such as a wrapper of mvn or "go run"
-            names.stream().filter(ProgramVariables::isOfAnyRuntime).forEach(read::add);
-        }
+        program.files().forEach(file -> names.stream().filter(namedIn(file)).forEach(read::add));
+        program.tools().forEach(tool -> names.stream().filter(tool::reads).forEach(read::add));
         return List.copyOf(read);
     }
 
-    private static boolean isOfAnyRuntime(String name) {
-        return Secrets.isRecorded(name) || Stream.of(Interpreter.values()).anyMatch(one -> one.reads(name));
+    /** Leaves out tools, such as the Python of a venv, because those have nearly every short name. */
+    private boolean isCompiled(Path file, ScriptText script) {
+        boolean isProgram = Files.isExecutable(file) && Files.isReadable(file);
+        return isProgram && !script.isCode() && !ProgramFiles.isTool(file, environment);
     }
 
-    private static boolean hasKnownRuntime(Path file) {
-        ScriptText script = ScriptText.of(file);
-        return script.interpreter().isPresent() || isCompiled(file, script) || OF_A_JVM.matcher(file.toString()).find();
-    }
-
-    /** Leaves out the file of Python, as in a venv, because that has nearly every short name. */
-    private static boolean isCompiled(Path file, ScriptText script) {
-        boolean isPython = Interpreter.ofCommand(file.toString()).equals(Optional.of(Interpreter.PYTHON));
-        return !script.isCode() && !isPython && Files.isExecutable(file) && Files.isReadable(file);
-    }
-
-    private static Predicate<String> namedIn(Path file) {
+    private Predicate<String> namedIn(Path file) {
         ScriptText script = ScriptText.of(file);
         if (isCompiled(file, script)) {
             try { // a compiler may leave nothing between its strings

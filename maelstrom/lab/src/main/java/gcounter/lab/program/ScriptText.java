@@ -23,7 +23,12 @@ record ScriptText(String extension, String text) {
     /** Binary data shows within this many bytes. */
     private static final int HEAD = 1 << 16;
     private static final int LARGEST = 1 << 24;
+    /** Each test searches its program several times, and a search of a megabyte takes a second or two. */
+    private static final int LARGEST_SEARCHED = 1 << 20;
     private static final Set<String> OF_THE_SHELL = Set.of("sh", "bash");
+    /** The compiled languages whose comments begin with a slash. */
+    private static final Set<String> LIKE_C =
+            Set.of("java", "kt", "scala", "go", "rs", "zig", "c", "h", "cc", "cpp", "hpp");
 
     private static final String LONG_STRING = "(?>(?s:\"\"\".*?\"\"\"|'''.*?'''))";
     /** A string, or an escaped character outside of one. */
@@ -48,7 +53,10 @@ record ScriptText(String extension, String text) {
     private static String text(Path file) throws IOException {
         String head = read(file, HEAD);
         int binary = head.indexOf('\0');
-        return binary < 0 ? read(file, LARGEST) : head.substring(0, binary);
+        if (binary >= 0) {
+            return head.substring(0, binary);
+        }
+        return head.length() < HEAD ? head : read(file, LARGEST);
     }
 
     private static String read(Path file, int bytes) throws IOException {
@@ -57,16 +65,20 @@ record ScriptText(String extension, String text) {
 
     /** Returns false for settings, data and compiled programs. */
     boolean isCode() {
-        return text.startsWith("#!") || OF_THE_SHELL.contains(extension) || isJava() || interpreter().isPresent();
+        return isOfTheShell() || LIKE_C.contains(extension) || interpreter().isPresent();
     }
 
-    private boolean isJava() {
-        return extension.equals("java");
+    boolean isOfTheShell() {
+        return (text.startsWith("#!") || OF_THE_SHELL.contains(extension)) && interpreter().isEmpty();
+    }
+
+    /** Returns the first line, if it names the program that runs the script. */
+    Stream<String> shebang() {
+        return text.lines().limit(1).filter(line -> line.startsWith("#!"));
     }
 
     Optional<Interpreter> interpreter() {
-        return text.lines().limit(1).filter(line -> line.startsWith("#!"))
-                .flatMap(line -> Stream.of(line.split("[\\s!]+")))
+        return shebang().flatMap(line -> Stream.of(line.split("[\\s!]+")))
                 .flatMap(word -> Interpreter.ofCommand(word).stream()).findFirst()
                 .or(() -> Interpreter.ofExtension(extension));
     }
@@ -80,8 +92,13 @@ record ScriptText(String extension, String text) {
 
     /** Returns the text without comments and docstrings; an empty one if it is not code. */
     String code() {
-        boolean hasSlashes = isJava() || isFor(Interpreter.JAVASCRIPT);
+        boolean hasSlashes = LIKE_C.contains(extension) || isFor(Interpreter.JAVASCRIPT);
         return isCode() ? (hasSlashes ? SLASH_COMMENT : HASH_COMMENT).matcher(text).replaceAll("${kept}") : "";
+    }
+
+    /** Returns the code, unless it is too large to search for names. */
+    String searchedCode() {
+        return text.length() <= LARGEST_SEARCHED ? code() : "";
     }
 
     private boolean isFor(Interpreter language) {

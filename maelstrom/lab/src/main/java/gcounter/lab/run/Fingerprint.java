@@ -75,7 +75,7 @@ public final class Fingerprint {
             Use use = new Use(file, name, side.isEmpty() ? "" : " of " + side, ours.contains(file));
             more.computeIfAbsent(use, _ -> Part.of(use, named.contains(file)));
         }
-        return with(more, environment.readBy(named));
+        return with(more, environment.readBy(files));
     }
 
     /** Adds the files that the options of a JVM name, and the variables that every JVM reads. */

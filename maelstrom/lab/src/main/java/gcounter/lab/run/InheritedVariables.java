@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.JvmOptions;
+import gcounter.lab.program.ProgramVariables;
 import gcounter.lab.program.Secrets;
 import gcounter.services.shell.CommandText;
 import java.util.List;
@@ -41,7 +42,7 @@ public record InheritedVariables(@JsonValue Map<String, String> values) {
     }
 
     private static boolean affectsEveryJvm(String name) {
-        return JvmOptions.JAVA_VARIABLES.contains(name) || name.equals("LD_PRELOAD") || name.startsWith("MALLOC_");
+        return JvmOptions.JAVA_VARIABLES.contains(name) || ProgramVariables.OF_EVERY_PROGRAM.matcher(name).matches();
     }
 
     /** Returns a sentence that names the variables, if there are any. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,20 +16,66 @@ class ProgramFilesTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @CsvSource({"exec counter, true", "exec taskset -c 0 counter --ack local, true", "counter $OPTS, true",
-        "exec npm --silent start --, false", "exec ./other/counter, false"})
-    void findsOnlyOurLauncherOnThePath(String command, boolean counts) throws IOException {
-        Path bin = Files.createDirectories(directory.resolve("far/away"));
-        Map<String, String> programs =
-                Map.of("counter", "run counter/target/counter-app.jar $COUNTER_JAVA_OPTS", "npm", "run");
-        for (Map.Entry<String, String> program : programs.entrySet()) {
-            Path file = Files.writeString(bin.resolve(program.getKey()), "#!/bin/sh\n" + program.getValue());
-            assertThat(file.toFile().setExecutable(true)).isTrue();
-        }
-        Path wrapper = Files.writeString(directory.resolve("start"), "#!/bin/sh\n" + command + " \"$@\"");
+    private Path write(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
 
-        assertThat(ProgramFiles.of(wrapper, Map.of("PATH", bin + ":/usr/bin")).files())
-                .containsExactlyElementsOf(counts ? List.of(bin.resolve("counter"), wrapper) : List.of(wrapper));
+    private void install(String name, String text) throws IOException {
+        assertThat(write("far/away/" + name, text).toFile().setExecutable(true)).isTrue();
+    }
+
+    /** Returns the names of a wrapper's other files, separated by blanks. */
+    private String filesOf(String command) throws IOException {
+        Path wrapper = write("own/start", "#!/bin/sh\n" + command.replace("TOP", directory.toString()) + " \"$@\"");
+        return ProgramFiles.of(wrapper, Map.of("PATH", directory.resolve("far/away") + ":/usr/bin")).files().stream()
+                .filter(file -> file.startsWith(directory) && !file.equals(wrapper))
+                .map(file -> file.getFileName().toString()).sorted().collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
+            exec counter                                % counter
+            exec taskset -c 0 "counter" --ack local     % counter
+            exec $(command -v counter)                  % counter
+            python3 helper.py && exec counter           % counter helper.py
+            exec env mine --fast                        % mine
+            exec "${NODE:-mine}"                        % mine
+            exec python3 helper.py --name mine          % helper.py
+            exec npm --silent start --                  % ``
+            exec ./other/counter                        % ``
+            """)
+    void findsTheNodeOnThePath(String command, String files) throws IOException {
+        install("counter", "#!/bin/sh\nrun counter/target/counter-app.jar $COUNTER_JAVA_OPTS || echo run mvn");
+        install("mine", "\0");
+        install("npm", "#!/usr/bin/env node");
+        write("own/helper.py", "key = 'counter'");
+        write("pom.xml", "<project/>");
+
+        assertThat(filesOf(command)).isEqualTo(files);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '%', textBlock = """
+            cd TOP/js && exec npm start                         % config.json logic.ts main.js package.json
+            cd "$(dirname "$0")/../js" && exec node .           % config.json logic.ts main.js package.json
+            exec TOP/far/away/npm --prefix TOP/js start         % config.json logic.ts main.js npm package.json
+            exec node TOP/js/dist/built                         % built.js
+            exec node TOP/js/main.js                            % config.json main.js
+            exec cargo run --manifest-path TOP/rust/Cargo.toml  % Cargo.toml main.rs
+            cd "$(dirname "$0")"; exec go run ./cmd/counter     % go.mod main.go sum.go
+            """)
+    void findsTheSourcesOfAToolUnlessTheWrapperNamesTheNode(String command, String files) throws IOException {
+        install("npm", "#!/usr/bin/env node");
+        for (String name : List.of("js/package.json", "js/config.json", "js/src/logic.ts", "js/src/logic.test.ts",
+                "js/dist/built.js", "js/node_modules/left/pad.js", "js/README.md", "js/plot.py", "rust/Cargo.toml",
+                "rust/src/main.rs", "rust/target/generated.rs", "own/go.mod", "own/cmd/counter/main.go",
+                "own/internal/sum.go", "own/internal/sum_test.go")) {
+            write(name, "first");
+        }
+        write("js/main.js", "read('config.json')");
+
+        assertThat(filesOf(command)).isEqualTo(files);
     }
 }

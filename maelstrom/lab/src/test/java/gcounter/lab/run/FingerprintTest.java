@@ -319,8 +319,10 @@ class FingerprintTest {
             start.py % pass                                                                 % LD_PRELOAD     % true
             start.sh % exec java -jar node.jar                                              % MAVEN_OPTS     % false
             start.sh % mvn exec:java                                                        % MAVEN_OPTS     % true
-            start.sh % exec node .                                                          % NODE_OPTIONS   % true
-            start.sh % exec "$BIN/compiled"                                                 % GOMAXPROCS     % true
+            start.sh % cargo run                                                            % MAVEN_OPTS     % false
+            start.sh % go run .                                                             % GOMAXPROCS     % true
+            start.go % func main() { os.Getenv("DELAY") }                                   % DELAY          % true
+            start.go % func main() { } // in CI                                             % CI             % false
             start.sh % mvn exec:java                                                        % DEBUG          % false
             """)
     void eachLanguageNamesItsVariablesInItsOwnWay(String name, String lines, String variable, boolean counts)

@@ -1,0 +1,136 @@
+package gcounter.lab.program;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Collects the files and {@link Modules} that a script names, such as {@code "$home/target/node.jar"}, and those that
+ * these name in turn. Paths are looked up in the script's directory, the three above it, the user's home, the root, and
+ * the directories that the script names. Notes and {@link ScriptOutput} don't count. For one thread.
+ */
+final class NamedFiles {
+    private static final int LEVELS = 4;
+    /** A relative import leaves out the extension, and so may the argument of {@code node}. */
+    private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
+    /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
+    private static final Pattern NO_PART = Pattern.compile(
+            "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java"
+            + "|.*/\\."); // the start of sed's s/.*/
+    /** A path, and the variable that it may begin with. The last alternative is a name such as {@code .env}. */
+    private static final Pattern NAME = Pattern.compile(
+            "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
+    /** The last part of a path, if it has no extension. It counts if it is a program. */
+    private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
+
+    private final Set<Path> files = new TreeSet<>();
+    private final Set<Path> directories = new TreeSet<>();
+
+    Set<Path> files() {
+        return files;
+    }
+
+    /** Returns the directories of the files, and those that the scripts name. */
+    Set<Path> directories() {
+        return directories;
+    }
+
+    void add(Path file) {
+        add(file.toAbsolutePath(), List.of());
+    }
+
+    /** @param inherited the directories in which the scripts that have led here look for modules */
+    private void add(Path file, List<Path> inherited) {
+        if (!files.add(file)) {
+            return;
+        }
+        ScriptText script = ScriptText.of(file);
+        String code = script.searchedCode();
+        String inputs = ScriptOutput.remove(code).replace("dotenv", "dotenv '.env'"); // that library implies the name
+        Path directory = file.getParent();
+        List<Path> usual = usualPlaces(directory);
+        List<String> names = NAME.matcher(inputs).results()
+                .filter(name -> !NO_PART.matcher(name.group("path")).matches())
+                .map(name -> expand(name, code, usual)).distinct().flatMap(NamedFiles::spellings).toList();
+        List<String> bareNames = BARE_NAME.matcher(inputs).results().map(MatchResult::group).toList();
+
+        // A script may keep a directory in a variable, or change to it.
+        List<Path> paths = directories(usual, names);
+        Set<String> words = Modules.words(code);
+        List<Path> beside = directories(List.of(directory), words);
+        List<Path> places = Stream.of(usual, paths, beside).flatMap(List::stream).toList();
+        List<Path> quoted = directories(List.of(directory, directory.resolve("..")), words).stream()
+                .filter(one -> one.getNameCount() > 0 && isQuoted(one.getFileName(), code)).toList();
+        List<Path> roots =
+                Stream.of(List.of(directory), paths, quoted, inherited).flatMap(List::stream).distinct().toList();
+        Stream.of(List.of(directory), paths, beside, directories(usual, bareNames)).forEach(directories::addAll);
+
+        List<Path> named = new ArrayList<>(Modules.imported(script.kinds(), code, roots));
+        named.addAll(Modules.onClassPath(code, places));
+        names.forEach(name -> find(places, name).ifPresent(named::add));
+        bareNames.forEach(name -> find(roots, name).filter(Files::isExecutable).ifPresent(named::add));
+        if (Files.isSymbolicLink(file)) { // its files are beside its target
+            named.add(directory.resolve(target(file)).normalize());
+        }
+        named.forEach(next -> add(next, roots));
+    }
+
+    /** Returns a path within the directory that its variable holds, if that is known and has such a file. */
+    private static String expand(MatchResult name, String code, List<Path> usual) {
+        if (name.group("variable") == null) {
+            return name.group("path");
+        }
+        return new ShellPaths(code).candidates(name).filter(path -> find(usual, path).isPresent()).findFirst()
+                .orElse(name.group("path"));
+    }
+
+    private static Path target(Path link) {
+        try {
+            return Files.readSymbolicLink(link);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isQuoted(Path name, String code) {
+        return code.contains("\"" + name + "\"") || code.contains("'" + name + "'");
+    }
+
+    private static Stream<String> spellings(String name) {
+        boolean isPath = name.startsWith(".") || name.contains("/");
+        return Stream.concat(Stream.of(name), isPath ? IMPLIED.stream().map(name::concat) : Stream.of());
+    }
+
+    private static List<Path> usualPlaces(Path directory) {
+        Path home = Path.of(System.getProperty("user.home"));
+        return Stream.concat(nearby(directory), Stream.of(home, directory.getRoot())).toList();
+    }
+
+    /** Returns a directory and the three above it. */
+    static Stream<Path> nearby(Path directory) {
+        return Stream.iterate(directory, Objects::nonNull, Path::getParent).limit(LEVELS);
+    }
+
+    /** Takes each name in the first place that has it. */
+    static List<Path> directories(List<Path> places, Collection<String> names) {
+        return names.stream().sorted().flatMap(name -> places.stream().map(place -> place.resolve(name).normalize())
+                .filter(Files::isDirectory).limit(1)).toList();
+    }
+
+    /** Empty files don't count, because those in {@code /proc} seem to be empty, and change all the time. */
+    private static Optional<Path> find(List<Path> places, String name) {
+        return places.stream().map(place -> place.resolve(name).normalize())
+                .filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0).findFirst();
+    }
+}
