@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * it imports. A script of the shell names its libraries by their paths, so it has modules only if it runs
  * {@code python -m}, or gives Java a class path. Stateless.
  */
-public final class Modules {
+final class Modules {
     private static final int PACKAGE_LEVELS = 3;
     private static final int JAVA_LEVELS = 8;
     /** A statement that may load a module. Elsewhere, a variable could have the name of an unrelated file. */
@@ -32,7 +32,7 @@ public final class Modules {
     private Modules() {}
 
     /** Returns the files of a script's kind beside it; none if it is not a script. */
-    public static Set<Path> beside(Path script) {
+    static Set<Path> beside(Path script) {
         return find(ScriptText.of(script).kinds(), List.of(script.toAbsolutePath().getParent()), _ -> true, 0);
     }
 

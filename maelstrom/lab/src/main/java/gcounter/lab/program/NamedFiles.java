@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,8 +27,8 @@ final class NamedFiles {
     private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
     private static final Pattern NO_PART = Pattern.compile(
-            "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|\\.mvn/.*|bin/java"
-            + "|.*/\\."); // the start of sed's s/.*/
+            "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|bin/java"
+            + "|(?:\\.mvn|gradle/wrapper)/.*|.*/\\."); // the start of sed's s/.*/
     /** A path, and the variable that it may begin with. The last alternative is a name such as {@code .env}. */
     private static final Pattern NAME = Pattern.compile(
             "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
@@ -57,13 +58,15 @@ final class NamedFiles {
         }
         ScriptText script = ScriptText.of(file);
         String code = script.searchedCode();
-        String inputs = ScriptOutput.remove(code).replace("dotenv", "dotenv '.env'"); // that library implies the name
+        String inputs = ScriptOutput.inputs(code);
         Path directory = file.getParent();
         List<Path> usual = usualPlaces(directory);
         List<String> names = NAME.matcher(inputs).results()
                 .filter(name -> !NO_PART.matcher(name.group("path")).matches())
                 .map(name -> expand(name, code, usual)).distinct().flatMap(NamedFiles::spellings).toList();
         List<String> bareNames = BARE_NAME.matcher(inputs).results().map(MatchResult::group).toList();
+        List<String> programs = BARE_NAME.matcher(withoutDirectories(inputs, usual)).results()
+                .map(MatchResult::group).toList();
 
         // A script may keep a directory in a variable, or change to it.
         List<Path> paths = directories(usual, names);
@@ -79,11 +82,17 @@ final class NamedFiles {
         List<Path> named = new ArrayList<>(Modules.imported(script.kinds(), code, roots));
         named.addAll(Modules.onClassPath(code, places));
         names.forEach(name -> find(places, name).ifPresent(named::add));
-        bareNames.forEach(name -> find(roots, name).filter(Files::isExecutable).ifPresent(named::add));
+        programs.forEach(name -> find(roots, name).filter(Files::isExecutable).ifPresent(named::add));
         if (Files.isSymbolicLink(file)) { // its files are beside its target
             named.add(directory.resolve(target(file)).normalize());
         }
         named.forEach(next -> add(next, roots));
+    }
+
+    /** Leaves out a path such as {@code ./cmd/counter}, because a program beside it may have its last name. */
+    private static String withoutDirectories(String code, List<Path> places) {
+        return NAME.matcher(code).replaceAll(name -> directories(places, List.of(name.group("path"))).isEmpty()
+                ? Matcher.quoteReplacement(name.group()) : " ");
     }
 
     /** Returns a path within the directory that its variable holds, if that is known and has such a file. */

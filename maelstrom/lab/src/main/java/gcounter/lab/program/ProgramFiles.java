@@ -3,26 +3,28 @@ package gcounter.lab.program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The files of a program: the executable and, for a script, its {@link NamedFiles}. If those have no code but that of
- * the shell, the node is the project of a {@link BuildTool}, or else a program on the {@code PATH}. Immutable.
+ * the shell, the node is in {@link ProjectFiles}, or else a program on the {@code PATH}. Immutable.
  *
  * @param tools those that it runs, if it names no code
  */
 public record ProgramFiles(Path program, String script, Set<Path> files, Set<BuildTool> tools) {
+    static final String SETTINGS = "\\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)";
+
     /** The jar of a module, as the launchers name it. */
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
     private static final Pattern OF_A_JVM = Pattern.compile(".*\\.(?:jar|class|java)");
-    private static final Pattern SETTINGS = Pattern.compile(".*\\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)");
+    private static final Pattern COMPILER = Pattern.compile("cc|gcc|g\\+\\+|clang.*|rustc|javac|kotlinc|tsc");
     /** The JDK is a condition of its own. */
     private static final Pattern OF_THE_SYSTEM = Pattern.compile("(?:/usr)?/s?bin/.*|.*/java");
 
@@ -35,17 +37,33 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         NamedFiles named = new NamedFiles();
         named.add(program);
         String script = code(program);
-        Set<BuildTool> tools = EnumSet.noneOf(BuildTool.class);
         if (!isLauncher(script)) {
             onPath(commands(List.of(program)), environment).filter(file -> isLauncher(code(file))).forEach(named::add);
         }
-        if (named.files().stream().noneMatch(file -> isNode(file) && !isInstalled(file, environment))) {
-            List<String> commands = commands(named.files());
-            commands.forEach(command -> BuildTool.ofCommand(command).ifPresent(tools::add));
-            List<Path> sources = tools.stream().flatMap(tool -> tool.sources(named.directories())).toList();
-            (sources.isEmpty() ? onPath(commands, environment).toList() : sources).forEach(named::add);
+        if (named.files().stream().anyMatch(file -> isNode(file) && !isInstalled(file, environment))) {
+            return new ProgramFiles(program, script, named.files(), Set.of());
         }
-        return new ProgramFiles(program, script, named.files(), tools);
+
+        List<String> commands = commands(named.files());
+        Set<BuildTool> tools =
+                commands.stream().flatMap(word -> BuildTool.ofCommand(word).stream()).collect(Collectors.toSet());
+        Set<Path> files = new TreeSet<>();
+        for (BuildTool tool : tools) {
+            ProjectFiles project = new ProjectFiles(tool, Modules.words(String.join(" ", commands)));
+            named.directories().forEach(project::add);
+            files.addAll(project.files());
+        }
+        if (files.isEmpty()) {
+            onPath(commands, environment).forEach(named::add);
+        }
+        files.addAll(named.files());
+        return new ProgramFiles(program, script, files, tools);
+    }
+
+    /** Returns whether a program is a wrapper that may build its node when it starts. */
+    public static boolean mayBuild(Path program) {
+        return !isLauncher(code(program)) && commands(List.of(program)).stream()
+                .anyMatch(word -> BuildTool.ofCommand(word).isPresent() || COMPILER.matcher(word).matches());
     }
 
     /** Returns the words of the scripts of the shell that could be commands. */
@@ -89,7 +107,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
 
     /** Returns whether a file has the extension of a program's settings. */
     public static boolean isSettings(Path file) {
-        return Files.isRegularFile(file) && SETTINGS.matcher(file.toString()).matches();
+        return Files.isRegularFile(file) && file.toString().matches(".*" + SETTINGS);
     }
 
     /** Returns whether the program is the launcher of our node or of a baseline. */
@@ -99,6 +117,12 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
 
     private static boolean isLauncher(String code) {
         return JAR.matcher(code).find() && reads(code, JvmOptions.LAUNCHER_VARIABLE);
+    }
+
+    /** Returns the modules that the program could import. A project has chosen its sources already. */
+    public Set<Path> modulesBeside() {
+        return files.stream().filter(_ -> tools.isEmpty()).flatMap(file -> Modules.beside(file).stream())
+                .collect(Collectors.toSet());
     }
 
     /** Returns those of the files that are our launchers or their libraries. */

@@ -30,9 +30,9 @@ final class ScriptOutput {
     private ScriptOutput() {}
 
     /** Returns the code without those places, and without the variables that only they use. */
-    static String remove(String code) {
+    static String inputs(String code) {
         String writes = WRITE.matcher(code).results().map(MatchResult::group).collect(Collectors.joining(" "));
-        String rest = WRITE.matcher(code).replaceAll(" ");
+        String rest = WRITE.matcher(code).replaceAll(" ").replace("dotenv", "dotenv '.env'"); // it implies that name
         return ASSIGNMENT.matcher(rest).replaceAll(assignment -> {
             Pattern variable = Pattern.compile("(?<![\\w./\"'])" + assignment.group(1) + "\\b");
             boolean isOnlyWritten = variable.matcher(writes).find() && variable.matcher(rest).results().count() == 1;

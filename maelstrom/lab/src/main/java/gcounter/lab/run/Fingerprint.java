@@ -3,7 +3,6 @@ package gcounter.lab.run;
 import com.google.common.collect.Maps;
 import gcounter.lab.program.FileHashes;
 import gcounter.lab.program.JvmOptions;
-import gcounter.lab.program.Modules;
 import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.program.ProgramVariables;
 import java.nio.file.Files;
@@ -19,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The programs of a run as they were at its start: the {@link FileHashes} of their files and {@link Modules}, and their
+ * The programs of a run as they were at its start: the {@link FileHashes} of their {@link ProgramFiles}, and their
  * {@link ProgramVariables}. It decides what "the same program" means, during a run and when it is resumed. Immutable.
  */
 public final class Fingerprint {
@@ -67,7 +66,7 @@ public final class Fingerprint {
         Set<Path> named = files.files();
         Set<Path> ours = files.ourScripts();
         Set<Path> all = new TreeSet<>(named);
-        named.forEach(file -> all.addAll(Modules.beside(file)));
+        all.addAll(files.modulesBeside());
         Path directory = program.toAbsolutePath().getParent();
         Map<Use, Part> more = new LinkedHashMap<>(parts);
         for (Path file : all) {

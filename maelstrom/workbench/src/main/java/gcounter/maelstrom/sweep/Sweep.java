@@ -11,6 +11,7 @@ import gcounter.lab.experiment.RunProgress;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.CpuQuota;
+import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.report.Block;
 import gcounter.lab.run.Environment;
 import gcounter.lab.run.ExperimentException;
@@ -52,13 +53,14 @@ public final class Sweep {
     private final String command;
     private final Consumer<String> console;
     private final EarlierTests earlier;
-    private final Fingerprint programs;
     private final Supplier<Environment> environment;
     private final Map<Point, TestFigures> finished = new LinkedHashMap<>();
     private final List<Explanation> explanations = new ArrayList<>();
     private final Stopwatch measuring = Stopwatch.createUnstarted();
     private final Rounds rounds;
     private final RunProgress progress;
+    private Fingerprint programs;
+    private boolean isNew;
     private boolean isSameProgram;
     private boolean isComplete;
     private boolean hasWarned;
@@ -93,7 +95,8 @@ public final class Sweep {
         this.isSameProgram = isSameProgram;
         earlier.requireNone(tests.store().run().changes(environment.get()));
         Map<Point, TestFigures> found = earlier.findAll();
-        if (!isSameProgram && !found.isEmpty()) {
+        isNew = found.isEmpty();
+        if (!isSameProgram && !isNew) {
             earlier.requireNone(tests.store().run().programChange(programs).stream().toList());
         }
         if (!grid.isSearch()) { // a search takes them one by one, as it reaches them
@@ -102,6 +105,9 @@ public final class Sweep {
     }
 
     public void run() throws IOException, InterruptedException {
+        if (isNew) {
+            letWrappersBuild();
+        }
         if (grid.isSearch()) {
             search();
             CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
@@ -110,6 +116,16 @@ public final class Sweep {
             measureGrid();
         }
         isComplete = true;
+    }
+
+    /** What a wrapper builds at its first start is a part of the program, and no change of it. */
+    private void letWrappersBuild() throws IOException, InterruptedException {
+        for (Series series : grid.series()) {
+            if (ProgramFiles.mayBuild(series.bin())) {
+                tests.warmUp(grid.point(series, grid.rates().getFirst(), 0));
+                programs = grid.programs();
+            }
+        }
     }
 
     private void measureGrid() throws IOException, InterruptedException {

@@ -177,6 +177,26 @@ class SweepIT {
         assertThat(directory.resolve("store/sweep/mine/report.md")).content().contains("python3.11", "python3.13");
     }
 
+    @Test
+    @Thorough
+    void whatAWrapperBuildsAtItsFirstStartIsNoChange() throws Exception {
+        Path source = Files.move(bin, directory.resolve("source"));
+        Programs.write(bin, """
+                #!/bin/sh
+                cd '%s'
+                make() { cmp -s source built || cp source built; }
+                make && exec ./built "$@"
+                """.formatted(directory));
+
+        assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isZero();
+        assertThat(sweep("--name", "mine", "--rate", "100", "--repeat", "2", "--resume", "--", "correct")).isZero();
+
+        Files.writeString(source, Files.readString(source).replace("-Xmx64m", "-Xmx65m"));
+        assertThat(sweep("--name", "mine", "--rate", "100", "--repeat", "3", "--resume", "--", "correct"))
+                .isEqualTo(255);
+        assertThat(err.toString()).contains("built has changed");
+    }
+
     /** Runs the sweep "mine" in a process that has one more variable, and returns its log. */
     private Path startUnder(String variable, String value) throws Exception {
         List<String> command =
