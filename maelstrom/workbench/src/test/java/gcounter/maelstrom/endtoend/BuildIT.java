@@ -137,12 +137,19 @@ class BuildIT {
     }
 
     @Test
-    void anEditDuringTheBuildIsRefusedAndThenBuilt() throws Exception {
-        Result first = shell("echo second >" + NODE + " && DURING='echo third >" + NODE + "' " + BUILD);
+    void anEditDuringTheBuildIsBuiltToo() throws Exception {
+        Result result = shell("echo second >" + NODE + " && DURING='echo third >" + NODE + "' " + BUILD);
 
-        assertThat(first.status()).isEqualTo(255);
-        assertThat(first.output()).contains("a source has changed during the build");
+        assertThat(result.status()).isZero();
         assertThatTheNodeIs("third");
+    }
+
+    @Test
+    void editsDuringEveryBuildAreRefused() throws Exception {
+        Result result = shell("echo second >" + NODE + " && DURING='echo more >>" + NODE + "' " + BUILD);
+
+        assertThat(result.status()).isEqualTo(255);
+        assertThat(result.output()).contains("a source has changed during each of three builds");
     }
 
     @ParameterizedTest
