@@ -25,6 +25,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
     private static final Pattern OF_A_JVM = Pattern.compile(".*\\.(?:jar|class|java)");
     private static final Pattern COMPILER = Pattern.compile("cc|gcc|g\\+\\+|clang.*|rustc|javac|kotlinc|tsc");
+    /** A build that no condition guards. Go stamps the commit into its output, so the sources stand for that. */
+    private static final Pattern GO_BUILD =
+            Pattern.compile("(?m)(?:^\\(?|[;&] +)(?:\\w+=\\S* +)*go (?:build|install)");
     /** The JDK is a condition of its own. */
     private static final Pattern OF_THE_SYSTEM = Pattern.compile("(?:/usr)?/s?bin/.*|.*/java");
 
@@ -40,7 +43,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         if (!isLauncher(script)) {
             onPath(commands(List.of(program)), environment).filter(file -> isLauncher(code(file))).forEach(named::add);
         }
-        if (named.files().stream().anyMatch(file -> isNode(file) && !isInstalled(file, environment))) {
+        boolean namesNode = named.files().stream().anyMatch(file -> isNode(file) && !isInstalled(file, environment));
+        if (namesNode && !GO_BUILD.matcher(script).find()) {
             return new ProgramFiles(program, script, named.files(), Set.of());
         }
 
@@ -55,8 +59,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         }
         if (files.isEmpty()) {
             onPath(commands, environment).forEach(named::add);
+            return new ProgramFiles(program, script, named.files(), tools);
         }
-        files.addAll(named.files());
+        named.files().stream().filter(file -> !isCompiled(file)).forEach(files::add);
         return new ProgramFiles(program, script, files, tools);
     }
 
@@ -93,7 +98,12 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
     private static boolean isNode(Path file) {
         ScriptText script = ScriptText.of(file);
         boolean isOfAJvm = OF_A_JVM.matcher(file.toString()).matches() || JAR.matcher(script.text()).find();
-        return isOfAJvm || script.interpreter().isPresent() || !script.isCode() && Files.isExecutable(file);
+        return isOfAJvm || script.interpreter().isPresent() || isCompiled(file);
+    }
+
+    /** Settings may be executable too, as on a drive of Windows. */
+    static boolean isCompiled(Path file) {
+        return Files.isExecutable(file) && !isCode(file) && !isSettings(file);
     }
 
     private static String code(Path file) {

@@ -51,21 +51,16 @@ public final class ProgramVariables {
         return List.copyOf(read);
     }
 
-    /** Leaves out tools, such as the Python of a venv, because those have nearly every short name. */
-    private boolean isCompiled(Path file, ScriptText script) {
-        boolean isProgram = Files.isExecutable(file) && Files.isReadable(file);
-        return isProgram && !script.isCode() && !ProgramFiles.isTool(file, environment);
-    }
-
     private Predicate<String> namedIn(Path file) {
-        ScriptText script = ScriptText.of(file);
-        if (isCompiled(file, script)) {
+        boolean isTool = ProgramFiles.isTool(file, environment); // a venv's Python has nearly every short name
+        if (ProgramFiles.isCompiled(file) && Files.isReadable(file) && !isTool) {
             try { // a compiler may leave nothing between its strings
                 return Files.readString(file, StandardCharsets.ISO_8859_1)::contains;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
+        ScriptText script = ScriptText.of(file);
         Set<String> named = script.variables();
         Optional<Interpreter> interpreter = script.interpreter();
         return name -> named.contains(name) || interpreter.filter(one -> one.reads(name)).isPresent();

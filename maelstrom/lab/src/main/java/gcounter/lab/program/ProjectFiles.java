@@ -20,10 +20,12 @@ final class ProjectFiles {
     /** A package of Java may be this deep. */
     private static final int LEVELS = 12;
     private static final Pattern NO_SOURCE = Pattern.compile(String.join("|",
-            "\\..*|node_modules|vendor|deps|venv|target|_build|coverage|benches|examples|.*\\.config\\.\\w+",
+            "\\..*|node_modules|vendor|deps|venv|target|_build|coverage|benches|examples",
+            "(?:eslint|prettier|jest|vitest)\\.config\\..*",
             "tests?(?:\\.\\w+)?|__tests__|test_.*|conftest\\.py|.*[._](?:test|spec)\\.\\w+"));
-    /** Each entry of such a directory is a program of its own. */
+    /** Go and Rust keep the programs of a project in such a directory. */
     private static final Set<String> OF_PROGRAMS = Set.of("cmd", "bin");
+    private static final Pattern MAIN = Pattern.compile("\\b(?:func|fn) main\\(");
     /** A manifest names the projects that it needs by their paths, or leaves that to the workspace above it. */
     private static final Pattern DEPENDENCY = Pattern.compile("\\.\\./[\\w./-]*|\\bworkspace\\b");
     private static final Pattern SETTINGS = Pattern.compile("(?<![\\w./-])[\\w./-]*" + ProgramFiles.SETTINGS + "\\b");
@@ -74,9 +76,17 @@ final class ProjectFiles {
     private List<File> entries(File directory) {
         File[] listed = directory.listFiles((_, name) -> !NO_SOURCE.matcher(name).matches());
         List<File> all = listed == null ? List.of() : List.of(listed);
-        List<File> chosen = all.stream()
-                .filter(entry -> words.contains(MoreFiles.getNameWithoutExtension(entry.toPath()))).toList();
-        return OF_PROGRAMS.contains(directory.getName()) && !chosen.isEmpty() ? chosen : all;
+        boolean hasChoice = OF_PROGRAMS.contains(directory.getName()) && all.stream().anyMatch(this::isNamed);
+        return hasChoice ? all.stream().filter(entry -> isNamed(entry) || !isProgram(entry)).toList() : all;
+    }
+
+    private boolean isNamed(File entry) {
+        return words.contains(MoreFiles.getNameWithoutExtension(entry.toPath()));
+    }
+
+    private boolean isProgram(File entry) {
+        Stream<Path> own = entry.isFile() ? Stream.of(entry.toPath()) : sources(entry, 1);
+        return own.anyMatch(source -> MAIN.matcher(ScriptText.of(source).code()).find());
     }
 
     private static Stream<Path> settings(Path source, Path project) {

@@ -58,27 +58,30 @@ class ProgramFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '%', textBlock = """
-            cd TOP/js && exec npm start                     % built.js config.json logic.ts main.js package.json
-            cd "$(dirname "$0")/../js" && exec node .       % built.js config.json logic.ts main.js package.json
-            exec TOP/far/away/npm --prefix TOP/js start     % built.js config.json logic.ts main.js npm package.json
+            cd TOP/js && exec npm start                     % built.js config.json main.js my.config.ts package.json
+            cd "$(dirname "$0")/../js" && exec node .       % built.js config.json main.js my.config.ts package.json
+            exec TOP/far/away/npm --prefix TOP/js start     % built.js config.json main.js my.config.ts npm package.json
             exec node TOP/js/dist/built                     % built.js
             exec node TOP/js/main.js                        % config.json main.js plot.csv
             cargo run --manifest-path TOP/rs/a/Cargo.toml   % Cargo.toml Cargo.toml lib.rs main.rs
-            cd "$(dirname "$0")"; exec go run ./cmd/counter % go.mod main.go sum.go
-            cd "$(dirname "$0")"; exec go run ./cmd/$WHICH  % go.mod main.go other.go sum.go
+            cd "$(dirname "$0")"; exec go run ./cmd/counter % go.mod main.go shared.go sum.go
+            cd "$(dirname "$0")"; exec go run ./cmd/$WHICH  % go.mod main.go other.go shared.go sum.go
+            cd TOP/own && go build ./cmd/counter; ./counter % go.mod main.go shared.go sum.go
+            [ -x counter ] || go build .; exec ./counter    % counter
             cd TOP/jvm && exec ./gradlew -q run             % Node.java build.gradle gradlew
             """)
     void findsTheSourcesOfAToolUnlessTheWrapperNamesTheNode(String command, String files) throws IOException {
         install("npm", "#!/usr/bin/env node");
         for (String name : List.of("js/package.json", "js/config.json", "js/stats.json", "js/plot.csv", "js/plot.py",
-                "js/src/logic.ts", "js/src/logic.test.ts", "js/eslint.config.js", "js/dist/built.js", "js/README.md",
+                "js/my.config.ts", "js/src/logic.test.ts", "js/eslint.config.js", "js/dist/built.js", "js/README.md",
                 "js/node_modules/left/pad.js", "rs/a/src/main.rs", "rs/a/src/tests.rs", "rs/a/target/generated.rs",
                 "rs/b/Cargo.toml", "rs/b/src/lib.rs", "rs/c/Cargo.toml", "own/go.mod", "own/cmd/counter/main.go",
-                "own/cmd/broadcast/other.go", "own/internal/sum.go", "own/internal/sum_test.go", "jvm/build.gradle",
+                "own/cmd/common/shared.go", "own/internal/sum.go", "own/internal/sum_test.go", "jvm/build.gradle",
                 "jvm/gradle/wrapper/gradle-wrapper.jar", "jvm/src/Node.java")) {
             write(name, "first");
         }
         write("js/main.js", "read('config.json', 'plot.csv'); fs.writeFileSync('stats.json', text)");
+        write("own/cmd/broadcast/other.go", "func main() { }");
         write("rs/a/Cargo.toml", "b = { path = '../b' }");
         write("jvm/gradlew", "#!/bin/sh\nexec java -jar $APP_HOME/gradle/wrapper/gradle-wrapper.jar");
         assertThat(write("own/counter", "\0").toFile().setExecutable(true)).isTrue(); // left over from "go build"

@@ -60,7 +60,6 @@ public final class Sweep {
     private final Rounds rounds;
     private final RunProgress progress;
     private Fingerprint programs;
-    private boolean isNew;
     private boolean isSameProgram;
     private boolean isComplete;
     private boolean hasWarned;
@@ -86,17 +85,17 @@ public final class Sweep {
     }
 
     /**
-     * Takes over the finished tests in the directory. Call it before {@link #run}. It changes no file.
+     * Takes over the finished tests in the directory. Call it before {@link #run}. It changes none of its files.
      *
      * @param isSameProgram whether the user has declared that changes of the programs' files don't matter
      * @throws ExperimentException if they have measured something else
      */
-    public void readEarlierTests(boolean isSameProgram) throws ExperimentException, InterruptedException {
+    public void readEarlierTests(boolean isSameProgram) throws IOException, InterruptedException {
         this.isSameProgram = isSameProgram;
         earlier.requireNone(tests.store().run().changes(environment.get()));
         Map<Point, TestFigures> found = earlier.findAll();
-        isNew = found.isEmpty();
-        if (!isSameProgram && !isNew) {
+        letWrappersBuild();
+        if (!isSameProgram && !found.isEmpty()) {
             earlier.requireNone(tests.store().run().programChange(programs).stream().toList());
         }
         if (!grid.isSearch()) { // a search takes them one by one, as it reaches them
@@ -104,10 +103,17 @@ public final class Sweep {
         }
     }
 
-    public void run() throws IOException, InterruptedException {
-        if (isNew) {
-            letWrappersBuild();
+    /** What a wrapper builds when it starts is the program, and not what it has built before. */
+    private void letWrappersBuild() throws IOException, InterruptedException {
+        for (Series series : grid.series()) {
+            if (ProgramFiles.mayBuild(series.bin())) {
+                tests.warmUp(grid.point(series, grid.rates().getFirst(), 0));
+                programs = grid.programs();
+            }
         }
+    }
+
+    public void run() throws IOException, InterruptedException {
         if (grid.isSearch()) {
             search();
             CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
@@ -116,16 +122,6 @@ public final class Sweep {
             measureGrid();
         }
         isComplete = true;
-    }
-
-    /** What a wrapper builds at its first start is a part of the program, and no change of it. */
-    private void letWrappersBuild() throws IOException, InterruptedException {
-        for (Series series : grid.series()) {
-            if (ProgramFiles.mayBuild(series.bin())) {
-                tests.warmUp(grid.point(series, grid.rates().getFirst(), 0));
-                programs = grid.programs();
-            }
-        }
     }
 
     private void measureGrid() throws IOException, InterruptedException {

@@ -179,7 +179,7 @@ class SweepIT {
 
     @Test
     @Thorough
-    void whatAWrapperBuildsAtItsFirstStartIsNoChange() throws Exception {
+    void aWrapperBuildsBeforeItsProgramIsCompared() throws Exception {
         Path source = Files.move(bin, directory.resolve("source"));
         Programs.write(bin, """
                 #!/bin/sh
@@ -189,12 +189,13 @@ class SweepIT {
                 """.formatted(directory));
 
         assertThat(sweep("--name", "mine", "--rate", "100", "--", "correct")).isZero();
+        Files.delete(directory.resolve("built"));
         assertThat(sweep("--name", "mine", "--rate", "100", "--repeat", "2", "--resume", "--", "correct")).isZero();
 
         Files.writeString(source, Files.readString(source).replace("-Xmx64m", "-Xmx65m"));
         assertThat(sweep("--name", "mine", "--rate", "100", "--repeat", "3", "--resume", "--", "correct"))
                 .isEqualTo(255);
-        assertThat(err.toString()).contains("built has changed");
+        assertThat(err.toString()).contains("Changed: built.");
     }
 
     /** Runs the sweep "mine" in a process that has one more variable, and returns its log. */
