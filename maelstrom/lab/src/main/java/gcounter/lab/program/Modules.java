@@ -19,6 +19,10 @@ import java.util.stream.Stream;
  * {@code python -m}, or gives Java a class path. Stateless.
  */
 final class Modules {
+    /** The name of a file or a directory with tests. */
+    static final Pattern TEST =
+            Pattern.compile("tests?(?:\\.\\w+)?|__tests__|test_.*|conftest\\.py|.*(?:[._]test|[._]spec|Test)\\.\\w+");
+
     private static final int PACKAGE_LEVELS = 3;
     private static final int JAVA_LEVELS = 8;
     /** A statement that may load a module. Elsewhere, a variable could have the name of an unrelated file. */
@@ -31,9 +35,10 @@ final class Modules {
 
     private Modules() {}
 
-    /** Returns the files of a script's kind beside it; none if it is not a script. */
+    /** Returns the files of a script's kind beside it, apart from tests; none if it is not a script. */
     static Set<Path> beside(Path script) {
-        return find(ScriptText.of(script).kinds(), List.of(script.toAbsolutePath().getParent()), _ -> true, 0);
+        Predicate<File> isNoTest = file -> !TEST.matcher(file.getName()).matches();
+        return find(ScriptText.of(script).kinds(), List.of(script.toAbsolutePath().getParent()), isNoTest, 0);
     }
 
     /**

@@ -34,6 +34,8 @@ final class NamedFiles {
             "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
+    /** A word that may be a directory. A command such as {@code go} is none, although one may have its name. */
+    private static final Pattern DIRECTORY = Pattern.compile("(?<=(?:\\bcd |pushd |-[\\w-]{1,20} |[=/])[\"']?)[\\w-]+");
 
     private final Set<Path> files = new TreeSet<>();
     private final Set<Path> directories = new TreeSet<>();
@@ -64,9 +66,6 @@ final class NamedFiles {
         List<String> names = NAME.matcher(inputs).results()
                 .filter(name -> !NO_PART.matcher(name.group("path")).matches())
                 .map(name -> expand(name, code, usual)).distinct().flatMap(NamedFiles::spellings).toList();
-        List<String> bareNames = BARE_NAME.matcher(inputs).results().map(MatchResult::group).toList();
-        List<String> programs = BARE_NAME.matcher(withoutDirectories(inputs, usual)).results()
-                .map(MatchResult::group).toList();
 
         // A script may keep a directory in a variable, or change to it.
         List<Path> paths = directories(usual, names);
@@ -77,16 +76,22 @@ final class NamedFiles {
                 .filter(one -> one.getNameCount() > 0 && isQuoted(one.getFileName(), code)).toList();
         List<Path> roots =
                 Stream.of(List.of(directory), paths, quoted, inherited).flatMap(List::stream).distinct().toList();
-        Stream.of(List.of(directory), paths, beside, directories(usual, bareNames)).forEach(directories::addAll);
+        List<Path> entered = directories(usual, matches(DIRECTORY, inputs));
+        Stream.of(List.of(directory), paths, entered).forEach(directories::addAll);
 
         List<Path> named = new ArrayList<>(Modules.imported(script.kinds(), code, roots));
         named.addAll(Modules.onClassPath(code, places));
         names.forEach(name -> find(places, name).ifPresent(named::add));
-        programs.forEach(name -> find(roots, name).filter(Files::isExecutable).ifPresent(named::add));
+        matches(BARE_NAME, withoutDirectories(inputs, usual))
+                .forEach(name -> find(roots, name).filter(Files::isExecutable).ifPresent(named::add));
         if (Files.isSymbolicLink(file)) { // its files are beside its target
             named.add(directory.resolve(target(file)).normalize());
         }
         named.forEach(next -> add(next, roots));
+    }
+
+    private static List<String> matches(Pattern pattern, String code) {
+        return pattern.matcher(code).results().map(MatchResult::group).distinct().toList();
     }
 
     /** Leaves out a path such as {@code ./cmd/counter}, because a program beside it may have its last name. */

@@ -1,5 +1,6 @@
 package gcounter.lab.program;
 
+import com.google.common.collect.Sets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -13,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of a program: the executable and, for a script, its {@link NamedFiles}. If those have no code but that of
- * the shell, the node is in {@link ProjectFiles}, or else a program on the {@code PATH}. Immutable.
+ * The files of a program: the executable and, for a script, its {@link NamedFiles}. If it runs a project or names no
+ * node, they include {@link ProjectFiles}, or else its programs on the {@code PATH}. Immutable.
  *
- * @param tools those that it runs, if it names no code
+ * @param tools those that may find its node
  */
 public record ProgramFiles(Path program, String script, Set<Path> files, Set<BuildTool> tools) {
     static final String SETTINGS = "\\.(?:json|ya?ml|toml|ini|conf|cfg|properties|env)";
@@ -25,9 +26,12 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
     private static final Pattern JAR = Pattern.compile("([\\w-]+)/target/\\1-app\\.jar");
     private static final Pattern OF_A_JVM = Pattern.compile(".*\\.(?:jar|class|java)");
     private static final Pattern COMPILER = Pattern.compile("cc|gcc|g\\+\\+|clang.*|rustc|javac|kotlinc|tsc");
-    /** A build that no condition guards. Go stamps the commit into its output, so the sources stand for that. */
-    private static final Pattern GO_BUILD =
-            Pattern.compile("(?m)(?:^\\(?|[;&] +)(?:\\w+=\\S* +)*go (?:build|install)");
+    /**
+     * A command that no condition guards, and that makes a project the node. Go stamps the commit into a binary, so the
+     * sources stand for that too.
+     */
+    private static final Pattern OF_A_PROJECT = Pattern.compile("(?m)(?:^\\(?|[;&] +)(?:(?:\\w+=\\S*|exec) +)*"
+            + "(?:go (?:build|install|run)|cargo run|npm (?:-\\S+ )*start)\\b");
     /** The JDK is a condition of its own. */
     private static final Pattern OF_THE_SYSTEM = Pattern.compile("(?:/usr)?/s?bin/.*|.*/java");
 
@@ -44,7 +48,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
             onPath(commands(List.of(program)), environment).filter(file -> isLauncher(code(file))).forEach(named::add);
         }
         boolean namesNode = named.files().stream().anyMatch(file -> isNode(file) && !isInstalled(file, environment));
-        if (namesNode && !GO_BUILD.matcher(script).find()) {
+        if (namesNode && !OF_A_PROJECT.matcher(script).find()) {
             return new ProgramFiles(program, script, named.files(), Set.of());
         }
 
@@ -65,9 +69,10 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         return new ProgramFiles(program, script, files, tools);
     }
 
-    /** Returns whether a program is a wrapper that may build its node when it starts. */
-    public static boolean mayBuild(Path program) {
-        return !isLauncher(code(program)) && commands(List.of(program)).stream()
+    /** Returns whether the program is a wrapper that may build its node when it starts. */
+    public boolean mayBuild() {
+        return commands(Sets.difference(files, ourScripts())).stream()
+                .filter(word -> Interpreter.ofCommand(word).isEmpty())
                 .anyMatch(word -> BuildTool.ofCommand(word).isPresent() || COMPILER.matcher(word).matches());
     }
 

@@ -20,15 +20,15 @@ final class ProjectFiles {
     /** A package of Java may be this deep. */
     private static final int LEVELS = 12;
     private static final Pattern NO_SOURCE = Pattern.compile(String.join("|",
-            "\\..*|node_modules|vendor|deps|venv|target|_build|coverage|benches|examples",
-            "(?:eslint|prettier|jest|vitest)\\.config\\..*",
-            "tests?(?:\\.\\w+)?|__tests__|test_.*|conftest\\.py|.*[._](?:test|spec)\\.\\w+"));
+            "\\..*|node_modules|vendor|deps|venv|target|_build|coverage|benches",
+            "(?:eslint|prettier|jest|vitest)\\.config\\..*", Modules.TEST.pattern()));
     /** Go and Rust keep the programs of a project in such a directory. */
-    private static final Set<String> OF_PROGRAMS = Set.of("cmd", "bin");
+    private static final Set<String> OF_PROGRAMS = Set.of("cmd", "bin", "examples");
     private static final Pattern MAIN = Pattern.compile("\\b(?:func|fn) main\\(");
     /** A manifest names the projects that it needs by their paths, or leaves that to the workspace above it. */
     private static final Pattern DEPENDENCY = Pattern.compile("\\.\\./[\\w./-]*|\\bworkspace\\b");
     private static final Pattern SETTINGS = Pattern.compile("(?<![\\w./-])[\\w./-]*" + ProgramFiles.SETTINGS + "\\b");
+    private static final Pattern RELATIVE_IMPORT = Pattern.compile("require\\([\"']\\.[./]+[\\w/-]+(?=[\"'])");
 
     private final BuildTool tool;
     private final Set<String> words;
@@ -61,7 +61,8 @@ final class ProjectFiles {
             settings(source, project).forEach(files::add);
         }
         tool.manifests(project).flatMap(manifest -> DEPENDENCY.matcher(ScriptText.of(manifest).text()).results())
-                .map(name -> project.resolve(name.group().replace("workspace", ".."))).forEach(this::add);
+                .map(name -> project.resolve(name.group().equals("workspace") ? ".." : name.group()))
+                .forEach(this::add);
     }
 
     private Stream<Path> sources(File directory, int levels) {
@@ -90,7 +91,7 @@ final class ProjectFiles {
     }
 
     private static Stream<Path> settings(Path source, Path project) {
-        String code = ScriptText.of(source).searchedCode();
+        String code = RELATIVE_IMPORT.matcher(ScriptText.of(source).searchedCode()).replaceAll("$0.json");
         String inputs = SETTINGS.matcher(code).find() || code.contains("dotenv") ? ScriptOutput.inputs(code) : "";
         return SETTINGS.matcher(inputs).results().map(MatchResult::group)
                 .flatMap(name -> Stream.of(project.resolve(name), source.resolveSibling(name)))

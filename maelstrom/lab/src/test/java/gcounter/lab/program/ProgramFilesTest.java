@@ -68,6 +68,7 @@ class ProgramFilesTest {
             cd "$(dirname "$0")"; exec go run ./cmd/$WHICH  % go.mod main.go other.go shared.go sum.go
             cd TOP/own && go build ./cmd/counter; ./counter % go.mod main.go shared.go sum.go
             [ -x counter ] || go build .; exec ./counter    % counter
+            python3 TOP/js/plot.py; cd cargo && cargo run   % Cargo.toml plot.py
             cd TOP/jvm && exec ./gradlew -q run             % Node.java build.gradle gradlew
             """)
     void findsTheSourcesOfAToolUnlessTheWrapperNamesTheNode(String command, String files) throws IOException {
@@ -80,12 +81,22 @@ class ProgramFilesTest {
                 "jvm/gradle/wrapper/gradle-wrapper.jar", "jvm/src/Node.java")) {
             write(name, "first");
         }
-        write("js/main.js", "read('config.json', 'plot.csv'); fs.writeFileSync('stats.json', text)");
+        write("js/main.js", "require('./config').read('plot.csv'); fs.writeFileSync('stats.json', text)");
         write("own/cmd/broadcast/other.go", "func main() { }");
+        write("own/cargo/Cargo.toml", "first");
         write("rs/a/Cargo.toml", "b = { path = '../b' }");
         write("jvm/gradlew", "#!/bin/sh\nexec java -jar $APP_HOME/gradle/wrapper/gradle-wrapper.jar");
         assertThat(write("own/counter", "\0").toFile().setExecutable(true)).isTrue(); // left over from "go build"
 
         assertThat(filesOf(command)).isEqualTo(files);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gcc node.c && ./a.out, true", ". ./build.sh, true", "node main.js, false", "./counter, false"})
+    void knowsWhetherAWrapperMayBuild(String command, boolean mayBuild) throws IOException {
+        write("build.sh", "cargo build");
+        write("counter", "#!/bin/sh\nrun counter/target/counter-app.jar $COUNTER_JAVA_OPTS || echo run mvn");
+
+        assertThat(ProgramFiles.of(write("start", "#!/bin/sh\n" + command), Map.of()).mayBuild()).isEqualTo(mayBuild);
     }
 }

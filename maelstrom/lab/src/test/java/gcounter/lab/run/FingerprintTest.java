@@ -63,10 +63,10 @@ class FingerprintTest {
     @ParameterizedTest
     @CsvSource({"node.py, true", "logic.py, true", "settings.json, true", "lib/inner/deep.py, true",
         "NOTES.md, false", "notes.txt, false", "other.rb, false", "run.sh, false", "unnamed/far.py, false",
-        ".logic.py, false"})
+        ".logic.py, false", "test_logic.py, false"})
     void namesTheFileOfAScriptThatHasChanged(String changed, boolean counts) throws IOException {
         for (String name : List.of("logic.py", "settings.json", "lib/inner/deep.py", "NOTES.md", "notes.txt",
-                "other.rb", "run.sh", "unnamed/far.py", ".logic.py")) {
+                "other.rb", "run.sh", "unnamed/far.py", ".logic.py", "test_logic.py")) {
             write(name, "first");
         }
         Path node = write("node.py", """

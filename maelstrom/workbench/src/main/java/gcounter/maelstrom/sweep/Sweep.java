@@ -106,7 +106,7 @@ public final class Sweep {
     /** What a wrapper builds when it starts is the program, and not what it has built before. */
     private void letWrappersBuild() throws IOException, InterruptedException {
         for (Series series : grid.series()) {
-            if (ProgramFiles.mayBuild(series.bin())) {
+            if (ProgramFiles.of(series.bin()).mayBuild()) {
                 tests.warmUp(grid.point(series, grid.rates().getFirst(), 0));
                 programs = grid.programs();
             }
