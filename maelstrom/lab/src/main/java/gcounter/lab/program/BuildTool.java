@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 enum BuildTool {
     NPM("npm|npx|yarn|pnpm|node|deno|bun", "package.json deno.json index.js", "[cm]?[jt]s", ""),
     CARGO("cargo", "Cargo.toml", "rs", "RUSTFLAGS|RUST_LOG|CARGO_PROFILE_.*"),
-    GO("go", "go.mod", "go", "GO(?:MAXPROCS|GC|MEMLIMIT|DEBUG|FLAGS)"),
+    GO("go", "go.mod", "go|c|h|s|pgo", "GO(?:MAXPROCS|GC|MEMLIMIT|DEBUG|FLAGS)"),
     MAVEN("mvnw?", "pom.xml", "java|kt|scala|properties", "MAVEN_OPTS"),
     GRADLE("gradlew?", "build.gradle build.gradle.kts", "java|kt|scala|properties", "(?:GRADLE|JAVA)_OPTS"),
     UV("uv|poetry|pipenv", "pyproject.toml Pipfile", "py", ""),

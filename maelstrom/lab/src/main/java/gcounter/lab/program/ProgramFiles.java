@@ -30,8 +30,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
      * A command that no condition guards, and that makes a project the node. Go stamps the commit into a binary, so the
      * sources stand for that too.
      */
-    private static final Pattern OF_A_PROJECT = Pattern.compile("(?m)(?:^\\(?|[;&] +)(?:(?:\\w+=\\S*|exec) +)*"
-            + "(?:go (?:build|install|run)|cargo run|npm (?:-\\S+ )*start)\\b");
+    private static final Pattern OF_A_PROJECT = Pattern.compile("(?m)^(?![\\[\\s]|test |if )(?:\\(|.*[;&] +)?"
+            + "(?:(?:\\w+=\\S*|exec) +)*(?:go (?:build|install|run)|cargo run|npm (?:-\\S+ )*start)\\b");
     /** The JDK is a condition of its own. */
     private static final Pattern OF_THE_SYSTEM = Pattern.compile("(?:/usr)?/s?bin/.*|.*/java");
 
@@ -55,9 +55,11 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         List<String> commands = commands(named.files());
         Set<BuildTool> tools =
                 commands.stream().flatMap(word -> BuildTool.ofCommand(word).stream()).collect(Collectors.toSet());
+        Path directory = program.toAbsolutePath().normalize().getParent();
+        Set<String> words = Modules.words(String.join(" ", commands) + " " + directory.getFileName());
         Set<Path> files = new TreeSet<>();
         for (BuildTool tool : tools) {
-            ProjectFiles project = new ProjectFiles(tool, Modules.words(String.join(" ", commands)));
+            ProjectFiles project = new ProjectFiles(tool, words);
             named.directories().forEach(project::add);
             files.addAll(project.files());
         }

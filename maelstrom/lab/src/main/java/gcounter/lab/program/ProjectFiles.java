@@ -1,9 +1,11 @@
 package gcounter.lab.program;
 
+import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Collects the manifests and sources of a {@link BuildTool}'s projects, and the settings that those sources name. Only
- * the tool knows which sources a node needs, so all count that may be a part of it. For one thread.
+ * Collects the manifests and sources of a {@link BuildTool}'s projects, and the files that those embed or have as
+ * settings. Only the tool knows which sources a node needs, so all count that may be a part of it. For one thread.
  */
 final class ProjectFiles {
     /** A package of Java may be this deep. */
@@ -22,12 +24,13 @@ final class ProjectFiles {
     private static final Pattern NO_SOURCE = Pattern.compile(String.join("|",
             "\\..*|node_modules|vendor|deps|venv|target|_build|coverage|benches",
             "(?:eslint|prettier|jest|vitest)\\.config\\..*", Modules.TEST.pattern()));
-    /** Go and Rust keep the programs of a project in such a directory. */
-    private static final Set<String> OF_PROGRAMS = Set.of("cmd", "bin", "examples");
     private static final Pattern MAIN = Pattern.compile("\\b(?:func|fn) main\\(");
     /** A manifest names the projects that it needs by their paths, or leaves that to the workspace above it. */
     private static final Pattern DEPENDENCY = Pattern.compile("\\.\\./[\\w./-]*|\\bworkspace\\b");
     private static final Pattern SETTINGS = Pattern.compile("(?<![\\w./-])[\\w./-]*" + ProgramFiles.SETTINGS + "\\b");
+    /** The paths that Go or Rust compiles into a program. Those of Go may be directories or have wildcards. */
+    private static final Pattern EMBEDDED =
+            Pattern.compile("(?<=//go:embed )[\\w./*\" :-]+|(?<=include_(?:str|bytes)!\\(\")[\\w./-]+");
     private static final Pattern RELATIVE_IMPORT = Pattern.compile("require\\([\"']\\.[./]+[\\w/-]+(?=[\"'])");
 
     private final BuildTool tool;
@@ -35,7 +38,7 @@ final class ProjectFiles {
     private final Set<Path> projects = new HashSet<>();
     private final Set<Path> files = new TreeSet<>();
 
-    /** @param words those of the wrapper, which may choose one of a project's programs */
+    /** @param words those of the wrapper and its directory, which may choose one of a project's programs */
     ProjectFiles(BuildTool tool, Set<String> words) {
         this.tool = tool;
         this.words = words;
@@ -59,6 +62,7 @@ final class ProjectFiles {
         for (Path source : sources(project.toFile(), LEVELS).toList()) {
             files.add(source);
             settings(source, project).forEach(files::add);
+            embedded(source).forEach(files::add);
         }
         tool.manifests(project).flatMap(manifest -> DEPENDENCY.matcher(ScriptText.of(manifest).text()).results())
                 .map(name -> project.resolve(name.group().equals("workspace") ? ".." : name.group()))
@@ -77,7 +81,7 @@ final class ProjectFiles {
     private List<File> entries(File directory) {
         File[] listed = directory.listFiles((_, name) -> !NO_SOURCE.matcher(name).matches());
         List<File> all = listed == null ? List.of() : List.of(listed);
-        boolean hasChoice = OF_PROGRAMS.contains(directory.getName()) && all.stream().anyMatch(this::isNamed);
+        boolean hasChoice = all.stream().anyMatch(entry -> isNamed(entry) && isProgram(entry));
         return hasChoice ? all.stream().filter(entry -> isNamed(entry) || !isProgram(entry)).toList() : all;
     }
 
@@ -85,9 +89,28 @@ final class ProjectFiles {
         return words.contains(MoreFiles.getNameWithoutExtension(entry.toPath()));
     }
 
-    private boolean isProgram(File entry) {
-        Stream<Path> own = entry.isFile() ? Stream.of(entry.toPath()) : sources(entry, 1);
-        return own.anyMatch(source -> MAIN.matcher(ScriptText.of(source).code()).find());
+    /** Only one of a project's programs is the node. Cargo's {@code build.rs} is a part of each. */
+    private static boolean isProgram(File entry) {
+        File[] own = entry.isFile() ? new File[] {entry} : entry.listFiles(File::isFile);
+        return Stream.ofNullable(own).flatMap(Stream::of)
+                .filter(file -> file.getName().matches(".*\\.go|(?!build\\.).*\\.rs"))
+                .anyMatch(file -> MAIN.matcher(ScriptText.of(file.toPath()).code()).find());
+    }
+
+    private static Stream<Path> embedded(Path source) {
+        return EMBEDDED.matcher(ScriptText.of(source).text()).results()
+                .flatMap(paths -> Stream.of(paths.group().replace("all:", "").split("[\" ]+")))
+                .filter(path -> !path.isEmpty()).map(path -> source.resolveSibling(path).normalize())
+                .flatMap(ProjectFiles::matching);
+    }
+
+    /** Returns the files that a path with wildcards in its last name stands for, and those below them. */
+    private static Stream<Path> matching(Path pattern) {
+        PathMatcher name = pattern.getFileSystem().getPathMatcher("glob:" + pattern.getFileName());
+        return Stream.ofNullable(pattern.resolveSibling("").toFile().listFiles()).flatMap(Stream::of).map(File::toPath)
+                .filter(entry -> name.matches(entry.getFileName()))
+                .flatMap(entry -> Streams.stream(MoreFiles.fileTraverser().breadthFirst(entry)))
+                .filter(Files::isRegularFile);
     }
 
     private static Stream<Path> settings(Path source, Path project) {

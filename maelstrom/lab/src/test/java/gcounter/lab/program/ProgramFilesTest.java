@@ -69,6 +69,7 @@ class ProgramFilesTest {
             cd TOP/own && go build ./cmd/counter; ./counter % go.mod main.go shared.go sum.go
             [ -x counter ] || go build .; exec ./counter    % counter
             python3 TOP/js/plot.py; cd cargo && cargo run   % Cargo.toml plot.py
+            [ ! -x counter ] && go build .; exec ./counter  % counter
             cd TOP/jvm && exec ./gradlew -q run             % Node.java build.gradle gradlew
             """)
     void findsTheSourcesOfAToolUnlessTheWrapperNamesTheNode(String command, String files) throws IOException {
@@ -84,9 +85,27 @@ class ProgramFilesTest {
         write("js/main.js", "require('./config').read('plot.csv'); fs.writeFileSync('stats.json', text)");
         write("own/cmd/broadcast/other.go", "func main() { }");
         write("own/cargo/Cargo.toml", "first");
+        write("own/cmd/counter/main.go", "func main() { }");
         write("rs/a/Cargo.toml", "b = { path = '../b' }");
         write("jvm/gradlew", "#!/bin/sh\nexec java -jar $APP_HOME/gradle/wrapper/gradle-wrapper.jar");
         assertThat(write("own/counter", "\0").toFile().setExecutable(true)).isTrue(); // left over from "go build"
+
+        assertThat(filesOf(command)).isEqualTo(files);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '%', textBlock = """
+            go run ./counter % main.go % //go:embed delay.txt          % delay.txt go.mod main.go
+            go run ./counter % main.go % //go:embed *.txt "data"       % delay.txt go.mod main.go table
+            cargo run        % main.rs % include_str!("data/a/table")  % Cargo.toml main.rs table
+            """)
+    void aProgramHasWhatItEmbedsAndNoOtherProgram(String command, String source, String text, String files)
+            throws IOException {
+        for (String name : List.of("go.mod", "Cargo.toml", "counter/delay.txt", "counter/data/a/table")) {
+            write("own/" + name, "first");
+        }
+        write("own/echo/echo.go", "func main() { }");
+        write("own/counter/" + source, text + "\nfunc main() { }");
 
         assertThat(filesOf(command)).isEqualTo(files);
     }

@@ -60,6 +60,7 @@ public final class Sweep {
     private final Rounds rounds;
     private final RunProgress progress;
     private Fingerprint programs;
+    private boolean isNew;
     private boolean isSameProgram;
     private boolean isComplete;
     private boolean hasWarned;
@@ -94,8 +95,11 @@ public final class Sweep {
         this.isSameProgram = isSameProgram;
         earlier.requireNone(tests.store().run().changes(environment.get()));
         Map<Point, TestFigures> found = earlier.findAll();
-        letWrappersBuild();
-        if (!isSameProgram && !found.isEmpty()) {
+        isNew = found.isEmpty();
+        if (!isNew) {
+            letWrappersBuild();
+        }
+        if (!isNew && !isSameProgram) {
             earlier.requireNone(tests.store().run().programChange(programs).stream().toList());
         }
         if (!grid.isSearch()) { // a search takes them one by one, as it reaches them
@@ -114,6 +118,9 @@ public final class Sweep {
     }
 
     public void run() throws IOException, InterruptedException {
+        if (isNew) { // only now, so that an interruption leaves a sweep to resume
+            letWrappersBuild();
+        }
         if (grid.isSearch()) {
             search();
             CpuQuota.current().ifPresent(quota -> console.accept("A CPU quota of " + quota + " applies. The kernel "
