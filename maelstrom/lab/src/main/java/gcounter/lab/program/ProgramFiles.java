@@ -55,11 +55,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         List<String> commands = commands(named.files());
         Set<BuildTool> tools =
                 commands.stream().flatMap(word -> BuildTool.ofCommand(word).stream()).collect(Collectors.toSet());
-        Path directory = program.toAbsolutePath().normalize().getParent();
-        Set<String> words = Modules.words(String.join(" ", commands) + " " + directory.getFileName());
         Set<Path> files = new TreeSet<>();
         for (BuildTool tool : tools) {
-            ProjectFiles project = new ProjectFiles(tool, words);
+            ProjectFiles project = new ProjectFiles(tool, shellCode(named.files()));
             named.directories().forEach(project::add);
             files.addAll(project.files());
         }
@@ -80,8 +78,12 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
 
     /** Returns the words of the scripts of the shell that could be commands. */
     private static List<String> commands(Collection<Path> files) {
-        return files.stream().map(ScriptText::of).filter(ScriptText::isOfTheShell)
-                .flatMap(script -> Stream.of(script.searchedCode().split("[\\s;|&\"'`(){}=]+|:-"))).distinct().toList();
+        return Stream.of(shellCode(files).split("[\\s;|&\"'`(){}=]+|:-")).distinct().toList();
+    }
+
+    private static String shellCode(Collection<Path> files) {
+        return files.stream().map(ScriptText::of).filter(ScriptText::isOfTheShell).map(ScriptText::searchedCode)
+                .collect(Collectors.joining("\n"));
     }
 
     private static Stream<Path> onPath(List<String> commands, Map<String, String> environment) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,24 +25,28 @@ final class ProjectFiles {
     private static final Pattern NO_SOURCE = Pattern.compile(String.join("|",
             "\\..*|node_modules|vendor|deps|venv|target|_build|coverage|benches",
             "(?:eslint|prettier|jest|vitest)\\.config\\..*", Modules.TEST.pattern()));
+    /** The arguments that choose one of a project's programs. Go's come after its flags, such as {@code -o FILE}. */
+    private static final Pattern TARGET = Pattern.compile("(?:--(?:bin|example)[ =]"
+            + "|\\bgo (?:run|build|install) +(?:-o +\\S+ +|-\\S+ +)*+)[\"']?(?<target>[\\w./-]+)");
     private static final Pattern MAIN = Pattern.compile("\\b(?:func|fn) main\\(");
     /** A manifest names the projects that it needs by their paths, or leaves that to the workspace above it. */
     private static final Pattern DEPENDENCY = Pattern.compile("\\.\\./[\\w./-]*|\\bworkspace\\b");
     private static final Pattern SETTINGS = Pattern.compile("(?<![\\w./-])[\\w./-]*" + ProgramFiles.SETTINGS + "\\b");
     /** The paths that Go or Rust compiles into a program. Those of Go may be directories or have wildcards. */
     private static final Pattern EMBEDDED =
-            Pattern.compile("(?<=//go:embed )[\\w./*\" :-]+|(?<=include_(?:str|bytes)!\\(\")[\\w./-]+");
+            Pattern.compile("(?<=//go:embed )[\\w./*\" :-]+|(?<=(?<!doc = )include_(?:str|bytes)!\\(\")[\\w./-]+");
     private static final Pattern RELATIVE_IMPORT = Pattern.compile("require\\([\"']\\.[./]+[\\w/-]+(?=[\"'])");
 
     private final BuildTool tool;
-    private final Set<String> words;
+    private final Set<String> targets;
     private final Set<Path> projects = new HashSet<>();
     private final Set<Path> files = new TreeSet<>();
 
-    /** @param words those of the wrapper and its directory, which may choose one of a project's programs */
-    ProjectFiles(BuildTool tool, Set<String> words) {
+    /** @param commands the code of the wrapper */
+    ProjectFiles(BuildTool tool, String commands) {
         this.tool = tool;
-        this.words = words;
+        this.targets = TARGET.matcher(commands).results()
+                .flatMap(match -> Stream.of(match.group("target").split("[/.]"))).collect(Collectors.toSet());
     }
 
     Set<Path> files() {
@@ -86,14 +91,14 @@ final class ProjectFiles {
     }
 
     private boolean isNamed(File entry) {
-        return words.contains(MoreFiles.getNameWithoutExtension(entry.toPath()));
+        return targets.contains(MoreFiles.getNameWithoutExtension(entry.toPath()));
     }
 
-    /** Only one of a project's programs is the node. Cargo's {@code build.rs} is a part of each. */
+    /** Only one of a project's programs is the node. Cargo's {@code src} and {@code build.rs} belong to each. */
     private static boolean isProgram(File entry) {
         File[] own = entry.isFile() ? new File[] {entry} : entry.listFiles(File::isFile);
-        return Stream.ofNullable(own).flatMap(Stream::of)
-                .filter(file -> file.getName().matches(".*\\.go|(?!build\\.).*\\.rs"))
+        return !Set.of("src", "build.rs").contains(entry.getName()) && Stream.ofNullable(own).flatMap(Stream::of)
+                .filter(file -> file.getName().matches(".*\\.(?:go|rs)"))
                 .anyMatch(file -> MAIN.matcher(ScriptText.of(file.toPath()).code()).find());
     }
 

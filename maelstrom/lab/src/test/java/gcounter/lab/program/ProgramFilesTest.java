@@ -111,6 +111,24 @@ class ProgramFilesTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '%', textBlock = """
+            echo starting; go run .               % echo.go go.mod root.go
+            go build -race -o echo . && ./echo    % echo.go go.mod root.go
+            go build -o bin/x -race ./echo        % echo.go go.mod
+            cd bin; cargo run                     % Cargo.toml echo.rs main.rs other.rs
+            cargo run --release --bin echo        % Cargo.toml echo.rs main.rs
+            """)
+    void onlyTheToolsArgumentChoosesAProgram(String command, String files) throws IOException {
+        for (String name : List.of("go.mod", "root.go", "echo/echo.go", "Cargo.toml", "README.md", "src/bin/echo.rs",
+                "src/bin/other.rs")) {
+            write("own/" + name, "func main() { }");
+        }
+        write("own/src/main.rs", "#![doc = include_str!(\"../README.md\")]\nfn main() { }");
+
+        assertThat(filesOf(command)).isEqualTo(files);
+    }
+
+    @ParameterizedTest
     @CsvSource({"gcc node.c && ./a.out, true", ". ./build.sh, true", "node main.js, false", "./counter, false"})
     void knowsWhetherAWrapperMayBuild(String command, boolean mayBuild) throws IOException {
         write("build.sh", "cargo build");
