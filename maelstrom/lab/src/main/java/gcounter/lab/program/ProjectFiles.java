@@ -25,9 +25,12 @@ final class ProjectFiles {
     private static final Pattern NO_SOURCE = Pattern.compile(String.join("|",
             "\\..*|node_modules|vendor|deps|venv|target|_build|coverage|benches",
             "(?:eslint|prettier|jest|vitest)\\.config\\..*", Modules.TEST.pattern()));
-    /** The arguments that choose one of a project's programs. Go's come after its flags, such as {@code -o FILE}. */
-    private static final Pattern TARGET = Pattern.compile("(?:--(?:bin|example)[ =]"
-            + "|\\bgo (?:run|build|install) +(?:-o +\\S+ +|-\\S+ +)*+)[\"']?(?<target>[\\w./-]+)");
+    /** Matches the arguments of a command that builds. */
+    private static final Pattern BUILD =
+            Pattern.compile("(?<=\\b(?:go|cargo) (?:run|build|install))(?:\\\\\\n|[^;&|\\n])*+");
+    /** The arguments that choose a program: Cargo's by its name, and Go's by its path. */
+    private static final Pattern TARGET =
+            Pattern.compile("(?<=--(?:bin|example)[ =])[\\w-]+|(?<=\\s)(?<!-o )(?!-)\\S*(?:/\\S+|\\.go\\b)");
     private static final Pattern MAIN = Pattern.compile("\\b(?:func|fn) main\\(");
     /** A manifest names the projects that it needs by their paths, or leaves that to the workspace above it. */
     private static final Pattern DEPENDENCY = Pattern.compile("\\.\\./[\\w./-]*|\\bworkspace\\b");
@@ -45,8 +48,10 @@ final class ProjectFiles {
     /** @param commands the code of the wrapper */
     ProjectFiles(BuildTool tool, String commands) {
         this.tool = tool;
-        this.targets = TARGET.matcher(commands).results()
-                .flatMap(match -> Stream.of(match.group("target").split("[/.]"))).collect(Collectors.toSet());
+        List<String> builds = BUILD.matcher(commands).results().map(MatchResult::group).toList();
+        String arguments = builds.size() == 1 ? builds.getFirst() : ""; // another may run a generator
+        this.targets = TARGET.matcher(arguments).results().flatMap(target -> Modules.words(target.group()).stream())
+                .collect(Collectors.toSet());
     }
 
     Set<Path> files() {

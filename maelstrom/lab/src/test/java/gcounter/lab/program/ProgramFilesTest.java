@@ -115,6 +115,9 @@ class ProgramFilesTest {
             echo starting; go run .               % echo.go go.mod root.go
             go build -race -o echo . && ./echo    % echo.go go.mod root.go
             go build -o bin/x -race ./echo        % echo.go go.mod
+            go run -ldflags "-s -w" "$D/echo"     % echo.go go.mod
+            go build -o bin/ ./echo ./root.go     % echo.go go.mod root.go
+            go run ./echo; go run .               % echo.go go.mod root.go
             cd bin; cargo run                     % Cargo.toml echo.rs main.rs other.rs
             cargo run --release --bin echo        % Cargo.toml echo.rs main.rs
             """)
