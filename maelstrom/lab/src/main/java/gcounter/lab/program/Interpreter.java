@@ -52,9 +52,15 @@ public enum Interpreter {
      * venv or pyenv chooses the interpreter.
      */
     public static String among(Stream<ProcessHandle> processes) {
-        return processes.flatMap(process -> process.info().command().stream())
+        return processes.map(ProcessHandle::info).filter(Interpreter::hasArguments)
+                .flatMap(process -> process.command().stream())
                 .filter(command -> ofCommand(command).isPresent()).distinct().map(Path::of)
                 .flatMap(Interpreter::identify).sorted().collect(Collectors.joining(" and "));
+    }
+
+    /** A binary without arguments is the node itself, even if its name is "node". */
+    private static boolean hasArguments(ProcessHandle.Info process) {
+        return process.arguments().filter(arguments -> arguments.length > 0).isPresent();
     }
 
     private static Stream<String> identify(Path executable) {
