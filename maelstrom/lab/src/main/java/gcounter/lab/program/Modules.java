@@ -75,7 +75,7 @@ final class Modules {
     private static Set<Path> find(Set<String> kinds, List<Path> roots, Predicate<File> isWanted, int levels) {
         Set<Path> modules = new TreeSet<>();
         if (!kinds.isEmpty()) {
-            roots.stream().flatMap(root -> list(root.toFile()).stream()).filter(isWanted)
+            roots.stream().flatMap(root -> list(root.toFile())).filter(isWanted)
                     .forEach(file -> collect(file, levels, kinds, modules));
         }
         return modules;
@@ -90,8 +90,7 @@ final class Modules {
     }
 
     /** Leaves out hidden files, such as those of editors. */
-    private static List<File> list(File directory) {
-        File[] files = directory.listFiles(file -> !file.isHidden());
-        return files == null ? List.of() : List.of(files);
+    static Stream<File> list(File directory) {
+        return Stream.ofNullable(directory.listFiles(file -> !file.isHidden())).flatMap(Stream::of);
     }
 }

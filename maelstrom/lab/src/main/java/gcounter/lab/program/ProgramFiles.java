@@ -30,7 +30,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
      * A command that no condition guards, and that makes a project the node. Go stamps the commit into a binary, so the
      * sources stand for that too.
      */
-    private static final Pattern OF_A_PROJECT = Pattern.compile("(?m)^(?![\\[\\s]|test |if )(?:\\(|.*[;&] +)?"
+    private static final Pattern OF_A_PROJECT = Pattern.compile(
+            "(?m)^(?!\\s|(?:.*[;&] *)?(?:\\[|test |if ))(?:\\(|.*[;&] +)?"
             + "(?:(?:\\w+=\\S*|exec) +)*(?:go (?:build|install|run)|cargo run|npm (?:-\\S+ )*start)\\b");
     /** The JDK is a condition of its own. */
     private static final Pattern OF_THE_SYSTEM = Pattern.compile("(?:/usr)?/s?bin/.*|.*/java");
@@ -57,7 +58,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
                 commands.stream().flatMap(word -> BuildTool.ofCommand(word).stream()).collect(Collectors.toSet());
         Set<Path> files = new TreeSet<>();
         for (BuildTool tool : tools) {
-            ProjectFiles project = new ProjectFiles(tool, shellCode(named.files()));
+            ProjectFiles project = new ProjectFiles(tool);
             named.directories().forEach(project::add);
             files.addAll(project.files());
         }
@@ -78,12 +79,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
 
     /** Returns the words of the scripts of the shell that could be commands. */
     private static List<String> commands(Collection<Path> files) {
-        return Stream.of(shellCode(files).split("[\\s;|&\"'`(){}=]+|:-")).distinct().toList();
-    }
-
-    private static String shellCode(Collection<Path> files) {
-        return files.stream().map(ScriptText::of).filter(ScriptText::isOfTheShell).map(ScriptText::searchedCode)
-                .collect(Collectors.joining("\n"));
+        return files.stream().map(ScriptText::of).filter(ScriptText::isOfTheShell)
+                .flatMap(script -> Stream.of(script.searchedCode().split("[\\s;|&\"'`(){}=]+|:-"))).distinct().toList();
     }
 
     private static Stream<Path> onPath(List<String> commands, Map<String, String> environment) {

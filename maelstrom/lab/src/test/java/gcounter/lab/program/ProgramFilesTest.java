@@ -65,11 +65,12 @@ class ProgramFilesTest {
             exec node TOP/js/main.js                        % config.json main.js plot.csv
             cargo run --manifest-path TOP/rs/a/Cargo.toml   % Cargo.toml Cargo.toml lib.rs main.rs
             cd "$(dirname "$0")"; exec go run ./cmd/counter % go.mod main.go shared.go sum.go
-            cd "$(dirname "$0")"; exec go run ./cmd/$WHICH  % go.mod main.go other.go shared.go sum.go
             cd TOP/own && go build ./cmd/counter; ./counter % go.mod main.go shared.go sum.go
             [ -x counter ] || go build .; exec ./counter    % counter
             python3 TOP/js/plot.py; cd cargo && cargo run   % Cargo.toml plot.py
             [ ! -x counter ] && go build .; exec ./counter  % counter
+            cd .; [ ! -x counter ] && go build .; ./counter % counter
+            go test . && go build . && exec ./counter       % go.mod main.go shared.go sum.go
             cd TOP/jvm && exec ./gradlew -q run             % Node.java build.gradle gradlew
             """)
     void findsTheSourcesOfAToolUnlessTheWrapperNamesTheNode(String command, String files) throws IOException {
@@ -83,9 +84,7 @@ class ProgramFilesTest {
             write(name, "first");
         }
         write("js/main.js", "require('./config').read('plot.csv'); fs.writeFileSync('stats.json', text)");
-        write("own/cmd/broadcast/other.go", "func main() { }");
         write("own/cargo/Cargo.toml", "first");
-        write("own/cmd/counter/main.go", "func main() { }");
         write("rs/a/Cargo.toml", "b = { path = '../b' }");
         write("jvm/gradlew", "#!/bin/sh\nexec java -jar $APP_HOME/gradle/wrapper/gradle-wrapper.jar");
         assertThat(write("own/counter", "\0").toFile().setExecutable(true)).isTrue(); // left over from "go build"
@@ -97,36 +96,16 @@ class ProgramFilesTest {
     @CsvSource(delimiter = '%', textBlock = """
             go run ./counter % main.go % //go:embed delay.txt          % delay.txt go.mod main.go
             go run ./counter % main.go % //go:embed *.txt "data"       % delay.txt go.mod main.go table
+            go run ./counter % main.go % //go:embed `data/*/table`     % go.mod main.go table
             cargo run        % main.rs % include_str!("data/a/table")  % Cargo.toml main.rs table
+            cargo run        % main.rs % include_bytes!("../go.mod")   % Cargo.toml go.mod main.rs
+            cargo run        % main.rs % [doc = include_str!("data")]  % Cargo.toml main.rs
             """)
-    void aProgramHasWhatItEmbedsAndNoOtherProgram(String command, String source, String text, String files)
-            throws IOException {
+    void aProgramHasWhatItEmbeds(String command, String source, String text, String files) throws IOException {
         for (String name : List.of("go.mod", "Cargo.toml", "counter/delay.txt", "counter/data/a/table")) {
             write("own/" + name, "first");
         }
-        write("own/echo/echo.go", "func main() { }");
-        write("own/counter/" + source, text + "\nfunc main() { }");
-
-        assertThat(filesOf(command)).isEqualTo(files);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '%', textBlock = """
-            echo starting; go run .               % echo.go go.mod root.go
-            go build -race -o echo . && ./echo    % echo.go go.mod root.go
-            go build -o bin/x -race ./echo        % echo.go go.mod
-            go run -ldflags "-s -w" "$D/echo"     % echo.go go.mod
-            go build -o bin/ ./echo ./root.go     % echo.go go.mod root.go
-            go run ./echo; go run .               % echo.go go.mod root.go
-            cd bin; cargo run                     % Cargo.toml echo.rs main.rs other.rs
-            cargo run --release --bin echo        % Cargo.toml echo.rs main.rs
-            """)
-    void onlyTheToolsArgumentChoosesAProgram(String command, String files) throws IOException {
-        for (String name : List.of("go.mod", "root.go", "echo/echo.go", "Cargo.toml", "README.md", "src/bin/echo.rs",
-                "src/bin/other.rs")) {
-            write("own/" + name, "func main() { }");
-        }
-        write("own/src/main.rs", "#![doc = include_str!(\"../README.md\")]\nfn main() { }");
+        write("own/counter/" + source, text);
 
         assertThat(filesOf(command)).isEqualTo(files);
     }

@@ -109,11 +109,12 @@ public final class Sweep {
 
     /** What a wrapper builds when it starts is the program, and not what it has built before. */
     private void letWrappersBuild() throws IOException, InterruptedException {
-        for (Series series : grid.series()) {
-            if (ProgramFiles.of(series.bin()).mayBuild()) {
-                tests.warmUp(grid.point(series, grid.rates().getFirst(), 0));
-                programs = grid.programs();
-            }
+        List<Series> wrappers = grid.series().stream().filter(one -> ProgramFiles.of(one.bin()).mayBuild()).toList();
+        for (Series series : wrappers) {
+            tests.warmUp(grid.point(series, grid.rates().getFirst(), 0));
+        }
+        if (!wrappers.isEmpty()) {
+            programs = grid.programs();
         }
     }
 
