@@ -2,10 +2,13 @@ package gcounter.lab.program;
 
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +19,10 @@ public enum Interpreter {
     RUBY("ruby[\\d.]*", "rb", "RUBY(?:OPT|LIB)|RUBY_(?:GC|YJIT)_.*"),
     JAVASCRIPT("node|nodejs|deno|bun", "js|cjs|mjs|ts", "NODE_(?:OPTIONS|PATH|COMPILE_CACHE)|UV_THREADPOOL_SIZE"),
     PERL("perl", "pm|pl", "PERL5(?:OPT|LIB)");
+
+    /** Go puts its build ID near the start of a binary, as a note on Linux and as text on macOS. */
+    private static final Pattern GO_BUILD_ID = Pattern.compile("\\x04\\x00{3}Go\\x00{2}|Go build ID:");
+    private static final int HEAD = 1 << 15;
 
     private final String commands;
     private final String extensions;
@@ -52,20 +59,19 @@ public enum Interpreter {
      * venv or pyenv chooses the interpreter.
      */
     public static String among(Stream<ProcessHandle> processes) {
-        return processes.map(ProcessHandle::info).filter(Interpreter::hasArguments)
-                .flatMap(process -> process.command().stream())
+        return processes.flatMap(process -> process.info().command().stream())
                 .filter(command -> ofCommand(command).isPresent()).distinct().map(Path::of)
                 .flatMap(Interpreter::identify).sorted().collect(Collectors.joining(" and "));
     }
 
-    /** A binary without arguments is the node itself, even if its name is "node". */
-    private static boolean hasArguments(ProcessHandle.Info process) {
-        return process.arguments().filter(arguments -> arguments.length > 0).isPresent();
-    }
-
-    private static Stream<String> identify(Path executable) {
+    static Stream<String> identify(Path executable) {
         try {
-            HashCode checksum = MoreFiles.asByteSource(executable).hash(Hashing.crc32c());
+            ByteSource bytes = MoreFiles.asByteSource(executable);
+            String head = bytes.slice(0, HEAD).asCharSource(StandardCharsets.ISO_8859_1).read();
+            if (GO_BUILD_ID.matcher(head).find()) { // the user's own "node", which changes with each commit
+                return Stream.empty();
+            }
+            HashCode checksum = bytes.hash(Hashing.crc32c());
             return Stream.of(executable.getFileName() + " (checksum " + checksum + ")");
         } catch (IOException _) { // it is unreadable, or in a container
             return Stream.empty();

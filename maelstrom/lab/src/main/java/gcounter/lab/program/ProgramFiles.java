@@ -31,7 +31,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
      * sources stand for that too.
      */
     private static final Pattern OF_A_PROJECT = Pattern.compile(
-            "(?m)^(?!\\s|(?:.*[;&] *)?(?:\\[|test |if ))(?:\\(|.*[;&] +)?"
+            "(?m)^(?![\\[\\s]|test |if |.*[;&] *(?:\\[|test )[^;\\n]*\\bgo build)(?:\\(|.*[;&] +)?"
             + "(?:(?:\\w+=\\S*|exec) +)*(?:go (?:build|install|run)|cargo run|npm (?:-\\S+ )*start)\\b");
     /** The JDK is a condition of its own. */
     private static final Pattern OF_THE_SYSTEM = Pattern.compile("(?:/usr)?/s?bin/.*|.*/java");

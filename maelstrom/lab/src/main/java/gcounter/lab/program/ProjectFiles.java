@@ -88,8 +88,8 @@ final class ProjectFiles {
             return Stream.of(pattern);
         }
         PathMatcher name = pattern.getFileSystem().getPathMatcher("glob:" + pattern.getFileName());
-        return matching(pattern.getParent()).map(Path::toFile).flatMap(Modules::list).map(File::toPath)
-                .filter(entry -> name.matches(entry.getFileName()));
+        return matching(pattern.getParent()).flatMap(one -> Stream.ofNullable(one.toFile().listFiles()))
+                .flatMap(Stream::of).map(File::toPath).filter(entry -> name.matches(entry.getFileName()));
     }
 
     private static List<Path> settings(ScriptText source, List<Path> places) {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,21 +13,13 @@ class InterpreterTest {
     private Path directory;
 
     @Test
-    void aBinaryNamedNodeIsAnInterpreterOnlyWithArguments() throws IOException {
-        Path node = Files.copy(Path.of("/bin/bash"), directory.resolve("node"), StandardCopyOption.COPY_ATTRIBUTES);
-
-        assertThat(interpreterOf(node.toString())).isEmpty();
-        assertThat(interpreterOf(node.toString(), "/dev/stdin")).startsWith("node (checksum ");
+    void aBinaryOfGoIsNoInterpreterWhateverItsName() throws IOException {
+        assertThat(Interpreter.identify(node("ELF\0\4\0\0\0Go\0\0"))).isEmpty();
+        assertThat(Interpreter.identify(node("\0 Go build ID: \"a/b\""))).isEmpty();
+        assertThat(Interpreter.identify(node("ELF\0\3\0\0\0GNU\0"))).singleElement().asString().startsWith("node (");
     }
 
-    private static String interpreterOf(String... command) throws IOException {
-        Process process = new ProcessBuilder(command).start();
-        try {
-            process.outputWriter().append("echo started\n").flush();
-            assertThat(process.inputReader().readLine()).isEqualTo("started");
-            return Interpreter.among(Stream.of(process.toHandle()));
-        } finally {
-            process.destroyForcibly();
-        }
+    private Path node(String bytes) throws IOException {
+        return Files.writeString(directory.resolve("node"), bytes);
     }
 }

@@ -71,6 +71,8 @@ class ProgramFilesTest {
             [ ! -x counter ] && go build .; exec ./counter  % counter
             cd .; [ ! -x counter ] && go build .; ./counter % counter
             go test . && go build . && exec ./counter       % go.mod main.go shared.go sum.go
+            go build . && [ -x counter ] && exec ./counter  % go.mod main.go shared.go sum.go
+            cd .; [ -d a ] || mkdir a; go build .; ./counter % go.mod main.go shared.go sum.go
             cd TOP/jvm && exec ./gradlew -q run             % Node.java build.gradle gradlew
             """)
     void findsTheSourcesOfAToolUnlessTheWrapperNamesTheNode(String command, String files) throws IOException {
@@ -97,12 +99,14 @@ class ProgramFilesTest {
             go run ./counter % main.go % //go:embed delay.txt          % delay.txt go.mod main.go
             go run ./counter % main.go % //go:embed *.txt "data"       % delay.txt go.mod main.go table
             go run ./counter % main.go % //go:embed `data/*/table`     % go.mod main.go table
+            go run ./counter % main.go % //go:embed hidden/*           % .env go.mod main.go
             cargo run        % main.rs % include_str!("data/a/table")  % Cargo.toml main.rs table
             cargo run        % main.rs % include_bytes!("../go.mod")   % Cargo.toml go.mod main.rs
             cargo run        % main.rs % [doc = include_str!("data")]  % Cargo.toml main.rs
             """)
     void aProgramHasWhatItEmbeds(String command, String source, String text, String files) throws IOException {
-        for (String name : List.of("go.mod", "Cargo.toml", "counter/delay.txt", "counter/data/a/table")) {
+        for (String name : List.of("go.mod", "Cargo.toml", "counter/delay.txt", "counter/data/a/table",
+                "counter/hidden/.env")) {
             write("own/" + name, "first");
         }
         write("own/counter/" + source, text);
