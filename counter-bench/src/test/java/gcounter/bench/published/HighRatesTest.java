@@ -48,7 +48,7 @@ class HighRatesTest {
                 format(series.median("add-p50")), format(series.median("messages-per-operation")));
         String ratio = reference == null ? "" : " " + series.dividedBy(series(sweep, reference), RATE);
 
-        assertThat(series.column("repetition")).as("the rounds of %s", label).isEqualTo(MaelstromSeries.ROUNDS);
+        series.requireAllRounds();
         assertThat(Files.readAllLines(PAGE)).contains("| " + cells + " |" + ratio + " |");
     }
 
@@ -82,7 +82,9 @@ class HighRatesTest {
     @CsvSource({"high-rates.svg, WIDE", "high-rates-narrow.svg, NARROW"})
     void theChartShowsTheRawData(String file, Screen screen) throws IOException {
         DotPlot chart = DotPlot.ofValues("Operations per second under Jepsen's Maelstrom");
-        addGroup(chart, "No latency, 3 clients for each node", "no-latency", "");
+        String noLatency = "No latency, 3 clients for each node";
+        addGroup(chart, noLatency, "no-latency", "");
+        chart.add(noLatency, row("no work at all", "teal", series("no-latency", "floor-node")));
         addGroup(chart, "10 ms of latency, 4 clients for each node", "latency", ", 4n clients");
         addGroup(chart, "10 ms of latency, 30 clients for each node", "latency", ", 30n clients");
         Path drawn = Files.writeString(Path.of("target", file), chart.svg(screen).text());

@@ -7,16 +7,16 @@ import com.google.common.math.Quantiles;
 import com.google.common.primitives.Doubles;
 import gcounter.bench.tool.readme.Readmes;
 import gcounter.lab.document.text.Numbers;
+import gcounter.lab.stats.StoppingRule;
 import gcounter.testkit.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** The tests of one variant in a stored {@code sweep.csv}, in the order of their rounds. */
 record MaelstromSeries(List<String> columns, List<List<String>> tests) {
-    static final List<String> ROUNDS = List.of("1", "2", "3", "4", "5", "6");
-
     /** Only the first cell of a line may be quoted, so a comma with a quote behind it belongs to that cell. */
     private static final Splitter CELLS = Splitter.onPattern(",(?!.*\")");
     /** A smaller ratio gets three significant digits, and not two decimals. */
@@ -30,6 +30,14 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
 
         assertThat(tests).as("the tests of %s in %s", variant, sweep).isNotEmpty();
         return new MaelstromSeries(CELLS.splitToList(lines.get(0)), tests);
+    }
+
+    /** Fails unless there are enough rounds for an interval, and none is left out. */
+    void requireAllRounds() {
+        List<String> rounds = IntStream.rangeClosed(1, tests.size()).mapToObj(Integer::toString).toList();
+
+        assertThat(column("repetition")).as("the rounds of %s", tests.getFirst().getFirst()).isEqualTo(rounds)
+                .hasSizeGreaterThanOrEqualTo(StoppingRule.RELIABLE_ROUNDS);
     }
 
     List<String> column(String name) {

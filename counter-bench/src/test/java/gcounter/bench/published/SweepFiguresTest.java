@@ -93,7 +93,7 @@ class SweepFiguresTest {
     private static MaelstromSeries series(String sweep, String variant) throws IOException {
         MaelstromSeries series = MaelstromSeries.read(sweep, variant);
 
-        assertThat(series.column("repetition")).as("the rounds of %s", variant).isEqualTo(MaelstromSeries.ROUNDS);
+        series.requireAllRounds();
         assertThat(series.column("valid")).as("the verdicts of %s", variant).containsOnly("true");
         return series;
     }
