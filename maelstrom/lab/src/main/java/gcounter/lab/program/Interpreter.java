@@ -2,10 +2,8 @@ package gcounter.lab.program;
 
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
-import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -66,12 +64,11 @@ public enum Interpreter {
 
     static Stream<String> identify(Path executable) {
         try {
-            ByteSource bytes = MoreFiles.asByteSource(executable);
-            String head = bytes.slice(0, HEAD).asCharSource(StandardCharsets.ISO_8859_1).read();
+            String head = ScriptText.read(executable, HEAD);
             if (GO_BUILD_ID.matcher(head).find()) { // the user's own "node", which changes with each commit
                 return Stream.empty();
             }
-            HashCode checksum = bytes.hash(Hashing.crc32c());
+            HashCode checksum = MoreFiles.asByteSource(executable).hash(Hashing.crc32c());
             return Stream.of(executable.getFileName() + " (checksum " + checksum + ")");
         } catch (IOException _) { // it is unreadable, or in a container
             return Stream.empty();

@@ -59,7 +59,8 @@ record ScriptText(String extension, String text) {
         return head.length() < HEAD ? head : read(file, LARGEST);
     }
 
-    private static String read(Path file, int bytes) throws IOException {
+    /** Returns the first bytes of a file, as one character each. */
+    static String read(Path file, int bytes) throws IOException {
         return MoreFiles.asByteSource(file).slice(0, bytes).asCharSource(StandardCharsets.ISO_8859_1).read();
     }
 
