@@ -115,6 +115,19 @@ class ProgramFilesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"go run ./echo, echo.go go.mod root.go", "cargo run --bin echo, Cargo.toml echo.rs main.rs"})
+    void theOtherProgramsOfAProjectCountToo(String command, String files) throws IOException {
+        for (String name : List.of("go.mod", "root.go", "echo/echo.go")) {
+            write("own/" + name, "func main() { }");
+        }
+        for (String name : List.of("Cargo.toml", "src/main.rs", "src/bin/echo.rs")) {
+            write("own/" + name, "fn main() { }");
+        }
+
+        assertThat(filesOf(command)).isEqualTo(files);
+    }
+
+    @ParameterizedTest
     @CsvSource({"gcc node.c && ./a.out, true", ". ./build.sh, true", "node main.js, false", "./counter, false"})
     void knowsWhetherAWrapperMayBuild(String command, boolean mayBuild) throws IOException {
         write("build.sh", "cargo build");
