@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SweepFiguresTest {
     private static final Path PAGE = Repository.path("counter-node/doc/options.md");
     private static final List<Integer> INTERVALS = List.of(0, 1, 2, 5);
+    /** The {@code --repeat} of the commands on the page and in the README. */
+    private static final int ROUNDS = 6;
     private static final String RATE = "achieved";
     private static final String MESSAGES = "messages-per-operation";
     private static final String P50 = "add-p50";
@@ -94,7 +96,7 @@ class SweepFiguresTest {
         MaelstromSeries series = MaelstromSeries.read(sweep, variant);
 
         series.requireAllRounds();
-        assertThat(series.column("valid")).as("the verdicts of %s", variant).containsOnly("true");
+        assertThat(series.column("valid")).as("the verdicts of %s", variant).hasSize(ROUNDS).containsOnly("true");
         return series;
     }
 
