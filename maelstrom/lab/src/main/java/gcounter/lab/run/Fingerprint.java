@@ -146,13 +146,16 @@ public final class Fingerprint {
      * ends no run, because it is usually another script, and can't be excused here.
      *
      * @param advice a sentence on how to go on
-     * @throws ExperimentException if a file has changed
+     * @throws ExperimentException if a file has changed or is gone
      */
     public void requireUnchanged(String advice) throws ExperimentException {
         for (Map.Entry<Use, Part> part : parts.entrySet()) {
             if (part.getValue().isNamed && !part.getValue().matches(part.getKey())) {
-                throw new ExperimentException(part.getKey().file + " has changed during the run, so further rounds"
-                        + " would measure another program. " + advice);
+                Path file = part.getKey().file;
+                String change = Files.exists(file)
+                        ? " has changed during the run, so further rounds would measure another program. "
+                        : " was deleted during the run, perhaps by a build that cleans. ";
+                throw new ExperimentException(file + change + advice);
             }
         }
     }

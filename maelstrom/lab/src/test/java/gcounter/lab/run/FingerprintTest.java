@@ -269,6 +269,19 @@ class FingerprintTest {
         assertThat(catchThrowable(() -> first.requireUnchanged(""))).hasMessageStartingWith(other + " has");
     }
 
+    @Test
+    void tellsADeletedProgramFromAChangedOne() throws IOException {
+        Path node = write("target/node", "first");
+        Fingerprint fingerprint = NONE.with("", node);
+
+        Files.delete(node);
+
+        assertThat(catchThrowable(() -> fingerprint.requireUnchanged("")))
+                .hasMessageStartingWith(node + " was deleted");
+        write("target/node", "first");
+        assertThat(catchThrowable(() -> fingerprint.requireUnchanged(""))).isNull();
+    }
+
     @ParameterizedTest
     @CsvSource({"DELAY, 5, true", "DELAY, '', true", "BATCH, 1, true", "JAVA_TOOL_OPTIONS, -Dsize=2, true",
         "DELAY, 1, false", "DEL, 5, false", "EDITOR, vi, false", "PATH, /opt/bin, false", "PWD, /opt, false",
