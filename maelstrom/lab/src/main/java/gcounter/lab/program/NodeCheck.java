@@ -29,14 +29,22 @@ public final class NodeCheck {
 
     /**
      * Returns a refusal if a program runs a clone's jar that does not match its sources. The launchers leave this check
-     * to whoever measures their start.
+     * to whoever measures their start. What this program's launcher has built is not checked again, because the user
+     * may have gone on editing since the command began.
      */
     public static Optional<String> staleJar(Path program) throws InterruptedException {
+        return staleJar(program, System.getenv());
+    }
+
+    static Optional<String> staleJar(Path program, Map<String, String> environment) throws InterruptedException {
+        Path home = Path.of(environment.getOrDefault("GCOUNTER_HOME", ""));
+        List<String> built = List.of(environment.getOrDefault("GCOUNTER_JARS_CHECKED", "").split(" "));
         for (Path jar : ProgramFiles.of(program).builtJars()) {
             Path clone = jar.resolve(CLONE_OF_JAR).normalize();
             String module = clone.relativize(jar).getName(0).toString();
+            boolean isBuilt = clone.equals(home) && built.contains(module);
             try {
-                if (Files.exists(clone.resolve(".mvn/checksum"))) {
+                if (!isBuilt && Files.exists(clone.resolve(".mvn/checksum"))) {
                     Command.run(clone, Map.of(), List.of("sh", ".mvn/checksum", "check", module));
                 }
             } catch (Command.Failed _) {

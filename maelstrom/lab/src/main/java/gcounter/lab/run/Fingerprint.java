@@ -154,7 +154,7 @@ public final class Fingerprint {
                 Path file = part.getKey().file;
                 String change = Files.exists(file)
                         ? " has changed during the run, so further rounds would measure another program. "
-                        : " was deleted during the run, perhaps by a build that cleans. ";
+                        : " was deleted during the run, perhaps by a build that cleans. A new build undoes that. ";
                 throw new ExperimentException(file + change + advice);
             }
         }
