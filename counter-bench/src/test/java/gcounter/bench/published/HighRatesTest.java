@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HighRatesTest {
     private static final Path PAGE = Repository.path("maelstrom/doc/high-rates.md");
     private static final String RATE = "achieved";
+    /** The tests of this series ran in turns, so each was awake for a sixth of the time that its rate covers. */
+    private static final String IN_TURNS = "no-latency";
+    private static final int SIDES = 6;
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
@@ -28,7 +31,7 @@ class HighRatesTest {
             0 | `3n` | `mutex-node`;                   no-latency;  mutex-node;       counter
             0 | `3n` | `cas-per-add-node`;             no-latency;  cas-per-add-node; counter
             0 | `3n` | `floor-node`;                   no-latency;  floor-node;       counter
-            0 | `3n` | our node, without the variable; default-jvm; counter;
+            0 | `3n` | our node, without the variable; no-latency;  default-jvm;      counter
             0 | `30n` | our node;                      interval;    none;
             0 | `30n` | with `--commit-interval 25`;   interval;    25ms;             none
             10 | `4n` | our node;                      latency;     counter, 4n clients;
@@ -50,6 +53,14 @@ class HighRatesTest {
 
         series.requireAllRounds();
         assertThat(Files.readAllLines(PAGE)).contains("| " + cells + " |" + ratio + " |");
+    }
+
+    @Test
+    void theControlIsWithinFivePercent() throws IOException {
+        ExpectedRatio control = series(IN_TURNS, "control").ratioTo(series(IN_TURNS, "counter"), RATE);
+
+        assertThat(control.low()).isGreaterThan(0.95);
+        assertThat(control.high()).isLessThan(1.05);
     }
 
     @ParameterizedTest
@@ -105,6 +116,7 @@ class HighRatesTest {
     }
 
     private static MaelstromSeries series(String sweep, String variant) throws IOException {
-        return MaelstromSeries.read("maelstrom-" + sweep, variant);
+        MaelstromSeries series = MaelstromSeries.read("maelstrom-" + sweep, variant);
+        return sweep.equals(IN_TURNS) ? series.times(RATE, SIDES) : series;
     }
 }

@@ -11,6 +11,7 @@ import gcounter.lab.stats.StoppingRule;
 import gcounter.testkit.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -38,6 +39,16 @@ record MaelstromSeries(List<String> columns, List<List<String>> tests) {
 
         assertThat(column("repetition")).as("the rounds of %s", tests.getFirst().getFirst()).isEqualTo(rounds)
                 .hasSizeGreaterThanOrEqualTo(StoppingRule.RELIABLE_ROUNDS);
+    }
+
+    /** Returns the same tests with one figure multiplied. */
+    MaelstromSeries times(String figure, int factor) {
+        int column = columns.indexOf(figure);
+        return new MaelstromSeries(columns, tests.stream().map(test -> {
+            List<String> cells = new ArrayList<>(test);
+            cells.set(column, Double.toString(factor * Double.parseDouble(test.get(column))));
+            return cells;
+        }).toList());
     }
 
     List<String> column(String name) {
