@@ -1,5 +1,7 @@
 package gcounter.lab.program;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,13 +44,15 @@ public final class NodeCheck {
         for (Path jar : ProgramFiles.of(program).builtJars()) {
             Path clone = jar.resolve(CLONE_OF_JAR).normalize();
             String module = clone.relativize(jar).getName(0).toString();
-            boolean isBuilt = clone.equals(home) && built.contains(module);
             try {
+                boolean isBuilt = built.contains(module) && clone.toRealPath().equals(home);
                 if (!isBuilt && Files.exists(clone.resolve(".mvn/checksum"))) {
                     Command.run(clone, Map.of(), List.of("sh", ".mvn/checksum", "check", module));
                 }
             } catch (Command.Failed _) {
                 return Optional.of(jar + " does not match its sources: run 'mvn -Dquick package' in " + clone);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
         return Optional.empty();

@@ -85,10 +85,12 @@ class NodeCheckIT {
         Files.writeString(Files.createDirectories(directory.resolve("node/target")).resolve("node-app.jar"), "jar");
         Files.writeString(directory.resolve("launch.sh"), "java -jar node/target/node-app.jar");
         Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\nexec ./launch.sh");
-        Map<String, String> environment =
-                Map.of("GCOUNTER_HOME", directory.resolve(home).toString(), "GCOUNTER_JARS_CHECKED", built);
+        Path linked = Files.createSymbolicLink(directory.resolve("link"), directory).resolve("wrapper");
+        Map<String, String> environment = Map.of(
+                "GCOUNTER_HOME", directory.toRealPath().resolve(home).toString(), "GCOUNTER_JARS_CHECKED", built);
 
         assertThat(NodeCheck.staleJar(wrapper, environment).isPresent()).isEqualTo(isStale);
+        assertThat(NodeCheck.staleJar(linked, environment).isPresent()).isEqualTo(isStale);
     }
 
     @Test
