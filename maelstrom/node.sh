@@ -10,10 +10,14 @@ same_time() {
 }
 
 # Fails if $jar is that of a clone, and does not match the sources. Maelstrom would not wait for a build.
+# The workbench and bench have built the jars of the launchers that they list, and must not measure the check.
 check_sources() {
+    case :${GCOUNTER_JARS_CHECKED:-}: in
+        *:"$script":*) return ;;
+    esac
     module=${jar#"$home"/}
     module=${module%%/*}
-    [ -n "${GCOUNTER_JARS_CHECKED:-}" ] || [ ! -f "$home/.mvn/checksum" ] || sh "$home/.mvn/checksum" check "$module" ||
+    [ ! -f "$home/.mvn/checksum" ] || sh "$home/.mvn/checksum" check "$module" ||
         fail "$jar does not match its sources: run 'mvn -Dquick package' in $home"
 }
 

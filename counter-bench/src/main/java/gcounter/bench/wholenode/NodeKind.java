@@ -2,6 +2,7 @@ package gcounter.bench.wholenode;
 
 import com.google.common.collect.ImmutableList;
 import gcounter.bench.Home;
+import gcounter.lab.program.NodeBuild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public enum NodeKind {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(settings.jvm().environment(program));
         builder.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
-        builder.environment().put("GCOUNTER_JARS_CHECKED", "1"); // also under plain JMH, which has no launcher
+        builder.environment().putAll(NodeBuild.skippedChecks(List.of(program))); // the launcher of bench has built it
         return builder.start();
     }
 }

@@ -184,10 +184,10 @@ class ClassDataArchiveIT {
         Files.createFile(pretence);
         Files.writeString(Files.createDirectories(home.resolve(".mvn")).resolve("checksum"),
                 "[ \"$*\" != 'check counter-node' ]");
-        environment.put("GCOUNTER_JARS_CHECKED", "");
+        environment.put("GCOUNTER_JARS_CHECKED", home.resolve("counter-bench/mutex-node").toString());
         assertThat(refusal()).contains("does not match its sources", "mvn -Dquick package");
 
-        environment.put("GCOUNTER_JARS_CHECKED", "1");
+        environment.put("GCOUNTER_JARS_CHECKED", "/another/counter:" + home.resolve("maelstrom/counter"));
         run();
         awaitArchives(1);
     }

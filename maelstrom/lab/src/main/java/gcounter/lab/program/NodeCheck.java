@@ -1,8 +1,5 @@
 package gcounter.lab.program;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,39 +21,8 @@ public final class NodeCheck {
     private static final String LIST = " -XX:-DisplayVMOutputToStderr -XX:+PrintFlagsFinal -version";
     private static final String NOT_PASSED_ON = " does not pass JVM options on: let it start a launcher of this release"
             + " with its own environment, or give the launcher to --bin";
-    /** The jar is {@code CLONE/MODULE/target/NAME}. */
-    private static final String CLONE_OF_JAR = "../../..";
 
     private NodeCheck() {}
-
-    /**
-     * Returns a refusal if a program runs a clone's jar that does not match its sources. The launchers leave this check
-     * to whoever measures their start. What this program's launcher has built is not checked again, because the user
-     * may have gone on editing since the command began.
-     */
-    public static Optional<String> staleJar(Path program) throws InterruptedException {
-        return staleJar(program, System.getenv());
-    }
-
-    static Optional<String> staleJar(Path program, Map<String, String> environment) throws InterruptedException {
-        Path home = Path.of(environment.getOrDefault("GCOUNTER_HOME", ""));
-        List<String> built = List.of(environment.getOrDefault("GCOUNTER_JARS_CHECKED", "").split(" "));
-        for (Path jar : ProgramFiles.of(program).builtJars()) {
-            Path clone = jar.resolve(CLONE_OF_JAR).normalize();
-            String module = clone.relativize(jar).getName(0).toString();
-            try {
-                boolean isBuilt = built.contains(module) && clone.toRealPath().equals(home);
-                if (!isBuilt && Files.exists(clone.resolve(".mvn/checksum"))) {
-                    Command.run(clone, Map.of(), List.of("sh", ".mvn/checksum", "check", module));
-                }
-            } catch (Command.Failed _) {
-                return Optional.of(jar + " does not match its sources: run 'mvn -Dquick package' in " + clone);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return Optional.empty();
-    }
 
     /**
      * Starts a launcher's JVM without the node, which also makes the class-data archive for its options. Returns a
@@ -97,6 +63,7 @@ public final class NodeCheck {
             throws Command.Failed, InterruptedException {
         NodeJvm listing = new NodeJvm(jvm.jdk(), jvm.options() + LIST);
         Map<String, String> environment = listing.environment(program);
+        environment.putAll(NodeBuild.skippedChecks(program, List.of()));
         environment.put("GCOUNTER_AWAIT_ARCHIVE", "1");
         return Command.run(directory, environment, List.of(program.toString()));
     }

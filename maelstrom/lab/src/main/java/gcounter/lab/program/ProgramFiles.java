@@ -1,6 +1,8 @@
 package gcounter.lab.program;
 
 import com.google.common.collect.Sets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -46,7 +48,9 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         named.add(program);
         String script = code(program);
         if (!isLauncher(script)) {
-            onPath(commands(List.of(program)), environment).filter(file -> isLauncher(code(file))).forEach(named::add);
+            Stream<Path> onPath = onPath(commands(List.of(program)), environment);
+            Stream<Path> computed = ComputedNames.programs(program, named.directories(), environment).stream();
+            Stream.concat(onPath, computed).filter(file -> isLauncher(code(file))).forEach(named::add);
         }
         boolean namesNode = named.files().stream().anyMatch(file -> isNode(file) && !isInstalled(file, environment));
         if (namesNode && !OF_A_PROJECT.matcher(script).find()) {
@@ -68,6 +72,13 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         }
         named.files().stream().filter(file -> !isCompiled(file)).forEach(files::add);
         return new ProgramFiles(program, script, files, tools);
+    }
+
+    /** Returns a program, and the scripts and settings among its arguments. */
+    public static List<Path> withInputs(Path program, List<String> arguments) {
+        Stream<Path> inputs = arguments.stream().map(word -> word.replaceFirst("^-[\\w-]+=", ""))
+                .filter(word -> word.startsWith("/")).map(Path::of).filter(file -> isCode(file) || isSettings(file));
+        return Stream.concat(Stream.of(program), inputs).toList();
     }
 
     /** Returns whether the program is a wrapper that may build its node when it starts. */
@@ -122,7 +133,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
     }
 
     /** Returns whether a file has the extension of a program's settings. */
-    public static boolean isSettings(Path file) {
+    private static boolean isSettings(Path file) {
         return Files.isRegularFile(file) && file.toString().matches(".*" + SETTINGS);
     }
 
@@ -143,9 +154,13 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
 
     /** Returns those of the files that are our launchers or their libraries. */
     public Set<Path> ourScripts() {
-        return files.stream().filter(file -> isLauncher(code(file)))
-                .flatMap(launcher -> of(launcher).files.stream()).filter(file -> ScriptText.of(file).isCode())
-                .collect(Collectors.toSet());
+        return launchers().flatMap(launcher -> of(launcher).files.stream())
+                .filter(file -> ScriptText.of(file).isCode()).collect(Collectors.toSet());
+    }
+
+    /** Returns those of the files that are the launchers of our node or of a baseline. */
+    Stream<Path> launchers() {
+        return files.stream().filter(file -> isLauncher(code(file)));
     }
 
     boolean wrapsOurLauncher() {
@@ -166,9 +181,23 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         return JAR.matcher(script).results().map(match -> match.group(1)).distinct().collect(Collectors.joining(","));
     }
 
-    /** Returns the jars among the files that a clone builds. */
-    List<Path> builtJars() {
-        return files.stream().filter(file -> JAR.matcher(file.toString()).find()).toList();
+    /** Returns the directories of the modules whose jars the program runs. A launcher's jar need not exist yet. */
+    Stream<Path> moduleDirectories() {
+        Stream<Path> jars = Stream.concat(files.stream(), launchers().flatMap(ProgramFiles::jarOf));
+        return jars.filter(file -> JAR.matcher(file.toString()).find()).map(jar -> jar.getParent().getParent());
+    }
+
+    private static Stream<Path> jarOf(Path launcher) {
+        Path home = realPath(launcher).resolveSibling("..").normalize();
+        return JAR.matcher(code(launcher)).results().map(jar -> home.resolve(jar.group()));
+    }
+
+    static Path realPath(Path file) {
+        try {
+            return file.toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A hash of the contents of the readable files. It does not depend on the program's directory. */

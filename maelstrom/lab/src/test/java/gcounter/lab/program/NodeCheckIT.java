@@ -75,24 +75,6 @@ class NodeCheckIT {
                 .isEqualTo(isRefused);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0, '', '', false", "1, '', '', true", "1, '', lab node, false", "1, '', lab, true",
-        "1, other, node, true"})
-    void findsAStaleJarUnlessTheLauncherHasBuiltIt(int checksumStatus, String home, String built, boolean isStale)
-            throws Exception {
-        Files.writeString(Files.createDirectories(directory.resolve(".mvn")).resolve("checksum"),
-                "[ \"$*\" != 'check node' ] || exit " + checksumStatus);
-        Files.writeString(Files.createDirectories(directory.resolve("node/target")).resolve("node-app.jar"), "jar");
-        Files.writeString(directory.resolve("launch.sh"), "java -jar node/target/node-app.jar");
-        Path wrapper = Files.writeString(directory.resolve("wrapper"), "#!/bin/sh\nexec ./launch.sh");
-        Path linked = Files.createSymbolicLink(directory.resolve("link"), directory).resolve("wrapper");
-        Map<String, String> environment = Map.of(
-                "GCOUNTER_HOME", directory.toRealPath().resolve(home).toString(), "GCOUNTER_JARS_CHECKED", built);
-
-        assertThat(NodeCheck.staleJar(wrapper, environment).isPresent()).isEqualTo(isStale);
-        assertThat(NodeCheck.staleJar(linked, environment).isPresent()).isEqualTo(isStale);
-    }
-
     @Test
     void noRevisionRunsWithAnAotCache() {
         List<Variant> variants =

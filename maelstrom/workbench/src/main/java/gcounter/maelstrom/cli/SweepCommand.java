@@ -214,13 +214,14 @@ final class SweepCommand implements Callable<Integer> {
         }
         Builds builds = grid.builds(Map.of(), console::line);
         // First, so that a mistyped revision deletes nothing. A bisect also asks about commits that change nothing.
-        Optional<String> unseenEdits = grid.built(builds).unseenEdits(grid.provenance(builds));
+        Grid built = grid.built(builds);
+        Optional<String> unseenEdits = built.unseenEdits(grid.provenance(builds));
         OptionRules.require(bisect || unseenEdits.isEmpty(), unseenEdits.orElse(""));
-        OptionRules.requireNone(grid.built(builds).refusal());
+        OptionRules.requireNone(built.refusal());
         if (named != null && again) {
             named.clear();
         }
-        return run(grid, named == null ? sweeps.create() : named, builds, console);
+        return run(grid, built, named == null ? sweeps.create() : named, builds, console);
     }
 
     private int resume(Grid grid, Console console) throws IOException, InterruptedException, Revision.BuildException {
@@ -231,16 +232,16 @@ final class SweepCommand implements Callable<Integer> {
                 "'" + place + "' holds no sweep with these flags: give those of the sweep that is to go on, or start a "
                 + "new one without --resume"));
         Builds builds = grid.builds(store.run().commits(), console::line);
-        OptionRules.requireNone(grid.built(builds).refusal());
-        return run(grid, store, builds, console);
+        Grid built = grid.built(builds);
+        OptionRules.requireNone(built.refusal());
+        return run(grid, built, store, builds, console);
     }
 
-    private int run(Grid grid, SweepDirectory store, Builds builds, Console console)
+    private int run(Grid grid, Grid built, SweepDirectory store, Builds builds, Console console)
             throws IOException, InterruptedException, Revision.BuildException {
         TestProcess workbench = new TestProcess("-D" + TestCommand.IN_A_SWEEP + "=true",
                 "-D" + TestDirectory.ANNOUNCES + "=false", Main.class.getName());
-        SweepTests tests = new SweepTests(grid.built(builds), store, workbench,
-                test -> Main.testOptions(directory, test));
+        SweepTests tests = new SweepTests(built, store, workbench, test -> Main.testOptions(directory, test));
         Sweep sweep = new Sweep(tests, Launcher.WORKBENCH.portableCommand(typed().starting()), budget,
                 environment(grid.provenance(builds), store.run().elapsed()), console::line);
         sweep.readEarlierTests(isSameProgram);

@@ -1,6 +1,7 @@
 package gcounter.maelstrom.cli;
 
-import gcounter.lab.program.NodeCheck;
+import gcounter.lab.program.NodeBuild;
+import gcounter.lab.program.Revision;
 import gcounter.lab.program.Secrets;
 import gcounter.maelstrom.console.Console;
 import gcounter.maelstrom.run.TestException;
@@ -60,7 +61,12 @@ final class TestCommand implements Callable<Integer> {
     public Integer call() throws TestException, InterruptedException {
         TestOptions options = options();
         if (!Boolean.getBoolean(IN_A_SWEEP)) {
-            OptionRules.requireNone(NodeCheck.staleJar(options.nodes().bin()));
+            try {
+                NodeBuild.update(options.nodes().bin(), options.nodes().arguments());
+            } catch (Revision.BuildException e) {
+                spec.commandLine().getErr().println(e.getMessage());
+                return ExitStatus.COULD_NOT_RUN;
+            }
         }
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
         String without = Stream.of(TestFlags.IGNORED, TestFlags.IGNORED_SWITCH)

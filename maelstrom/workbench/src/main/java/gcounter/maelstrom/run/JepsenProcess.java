@@ -2,6 +2,7 @@ package gcounter.maelstrom.run;
 
 import gcounter.lab.profile.ScratchDirectory;
 import gcounter.lab.program.LogFilter;
+import gcounter.lab.program.NodeBuild;
 import gcounter.services.flags.OptionRules;
 import java.io.File;
 import java.io.IOException;
@@ -83,6 +84,7 @@ public final class JepsenProcess {
         words.add("--");
         words.addAll(node.subList(1, node.size()));
         ProcessBuilder command = new ProcessBuilder(words);
+        command.environment().putAll(NodeBuild.skippedChecks(nodes.bin(), nodes.arguments()));
         variables.forEach((name, value) -> command.environment().put(PREFIX + name, value));
         return command;
     }

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import com.google.common.io.ByteSource;
 import gcounter.lab.profile.Recorder;
 import gcounter.lab.program.Conditions;
+import gcounter.lab.program.NodeBuild;
 import gcounter.maelstrom.check.RuleSet;
 import gcounter.maelstrom.check.Verdict;
 import gcounter.maelstrom.cluster.process.Cluster;
@@ -116,6 +117,7 @@ public final class TestRun {
         TestDirectory.announce(store.directory(), console::line);
         long origin = System.nanoTime();
         Map<String, String> environment = options.nodes().jvm().environment(options.nodes().bin());
+        environment.putAll(NodeBuild.skippedChecks(options.nodes().bin(), options.nodes().arguments()));
         Conditions conditions = Conditions.of(options.nodes().bin(), options.nodes().jvm(), System.getenv());
         try (Recorder recorder = new Recorder(options.nodes().bin(), environment, options.nodes().profile());
              Conductor conductor = new Conductor(options, () -> System.nanoTime() - origin, inbox, cluster, console);

@@ -7,6 +7,7 @@ import gcounter.lab.experiment.Variant;
 import gcounter.lab.profile.Profile;
 import gcounter.lab.program.Conditions;
 import gcounter.lab.program.JvmOptions;
+import gcounter.lab.program.NodeBuild;
 import gcounter.lab.program.NodeCheck;
 import gcounter.lab.program.ProgramFiles;
 import gcounter.lab.program.Revision;
@@ -111,10 +112,7 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
                 .distinct().count() > 1;
         for (Series one : series) {
             String side = (one.name() + " " + one.variant().name()).strip();
-            Stream<Path> inputs = one.arguments().stream().map(word -> word.replaceFirst("^-[\\w-]+=", ""))
-                    .filter(word -> word.startsWith("/")).map(Path::of)
-                    .filter(file -> ProgramFiles.isCode(file) || ProgramFiles.isSettings(file));
-            for (Path file : Stream.concat(Stream.of(one.bin()), inputs).toList()) {
+            for (Path file : ProgramFiles.withInputs(one.bin(), one.arguments())) {
                 programs = programs.with(areSeveral ? side : "", file);
             }
             programs = programs.withJvm(JvmOptions.ofANode(one.variant().options()));
@@ -129,10 +127,7 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         Path nodesDirectory = Path.of(System.getProperty("java.io.tmpdir"));
         List<Launch> launches = series.stream().map(one -> new Launch(one.bin(), one.variant())).distinct().toList();
         for (Launch launch : launches) {
-            Optional<String> reason = NodeCheck.staleJar(launch.bin());
-            if (reason.isEmpty()) {
-                reason = NodeCheck.uselessOptions(launch.bin(), launch.variant().jvm(), nodesDirectory);
-            }
+            Optional<String> reason = NodeCheck.uselessOptions(launch.bin(), launch.variant().jvm(), nodesDirectory);
             if (reason.isPresent()) {
                 return reason;
             }
@@ -155,11 +150,13 @@ public record Grid(List<Series> series, List<Double> rates, int repetitions, dou
         return new Builds(series.stream().map(Series::variant).toList(), commits, console);
     }
 
-    /** Builds the revisions, and returns the grid with their programs. */
+    /** Builds the revisions, or the jars in their clones, and returns the grid with their programs. */
     public Grid built(Builds builds) throws IOException, InterruptedException, Revision.BuildException {
         List<Series> built = new ArrayList<>();
         for (Series one : series) {
-            built.add(builds.program(one.bin(), one.variant()).map(one::with).orElse(one));
+            Series placed = builds.program(one.bin(), one.variant()).map(one::with).orElse(one);
+            NodeBuild.update(placed.bin(), placed.arguments());
+            built.add(placed);
         }
         return new Grid(built, rates, repetitions, mostP99, flags, maelstrom);
     }

@@ -203,41 +203,6 @@ class LauncherIT {
         return bin.resolve("app");
     }
 
-    /** The directory has a link to the mutex, a node of the user's with the same name, and files with arguments. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            .                        | --bin;a checkout/counter-bench/mutex-node         | true
-            .                        | --bin=./a checkout/counter-bench/mutex-node       | true
-            .                        | --bin;my-node;--bin=lock=link                     | true
-            .                        | --bin;lock= link                                  | true
-            .                        | @baseline.args                                    | true
-            .                        | @outer.args                                       | true
-            a checkout/counter-bench | --bin;mutex-node                                  | true
-            a checkout/maelstrom     | --bin;lock=../counter-bench/mutex-node            | true
-            .                        | --bin;mutex-node                                  | false
-            .                        | --bin;my-node                                     | false
-            .                        | @own.args                                         | false
-            .                        | @missing.args                                     | false
-            a checkout               | --bin;maelstrom/counter;--node-args;counter-bench | false
-            """)
-    void buildsTheBaselinesOnlyIfAnArgumentNamesOne(String workingDirectory, String arguments, boolean buildsThem)
-            throws Exception {
-        Path root = checkout();
-        Path mutex = Files.createFile(root.resolve("counter-bench/mutex-node"));
-        Files.createSymbolicLink(directory.resolve("link"), mutex);
-        Files.createFile(directory.resolve("mutex-node"));
-        Files.writeString(directory.resolve("baseline.args"), "# mine\r\n--bin \"" + mutex + "\"\r\n");
-        Files.writeString(directory.resolve("own.args"), "--bin mutex-node # link\n@own.args\n");
-        Files.writeString(directory.resolve("outer.args"), "--name it's\n--node-args 'a #1' @baseline.args#mine\n");
-        Programs.write(root.resolve(".mvn/build"), "#!/bin/sh\necho \"$*\"\nexit 1\n");
-
-        Process process = launch(directory.resolve(workingDirectory), root.resolve("maelstrom/maelstrom"),
-                ("sweep;" + arguments).split(";")).start();
-
-        assertThat(output(process))
-                .isEqualTo("maelstrom counter-node maelstrom/workbench" + (buildsThem ? " counter-bench" : "") + "\n");
-    }
-
     /** A directory with the few tools that the launcher needs, and neither Java nor Maven. */
     private String tools() throws IOException {
         Path tools = Files.createDirectory(directory.resolve("tools"));
