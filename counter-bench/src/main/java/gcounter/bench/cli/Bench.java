@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -144,6 +145,9 @@ public final class Bench {
                         + " only complete the run") Duration extraBudget,
             @Option(names = "--same-program", description = RunDirectory.SAME_PROGRAM_HELP) boolean isSameProgram)
             throws Exception {
+        if (Files.notExists(directory)) {
+            throw new IOException("there is no " + directory.toAbsolutePath() + ": give the directory of a run");
+        }
         Environment environment = Environment.read(Environment.beside(Results.fileOf(directory)));
         if (environment == null || environment.arguments().isEmpty()) {
             throw new IOException(directory + " does not say what was run there: start it again with its command");

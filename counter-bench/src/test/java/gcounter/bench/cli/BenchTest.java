@@ -31,7 +31,7 @@ class BenchTest {
         for (List<String> args : List.of(List.of("nonsense"), List.of("quick", "--nonsense"),
                 List.of("compare", "a.json"), List.of("report", "nothing.json"),
                 List.of("run", "AddPath", "-f"), List.of("run"), List.of("resume", directory.toString()),
-                List.of("full", "--budget", "soon"),
+                List.of("resume", directory.resolve("missing").toString()), List.of("full", "--budget", "soon"),
                 List.of("compare", "a", "b", "--threshold", "-1"))) {
             err.reset();
             assertThat(bench(args.toArray(String[]::new))).as("%s", args).isGreaterThanOrEqualTo(254);

@@ -167,11 +167,18 @@ record Forks(Options jmh, List<Trial> alternating, Fingerprint nodes, JmhLog log
                 return first.resultIn(first.variant().withItsClasses(runner::run));
             }
             RunResult result = first.resultIn(runner.run());
-            nodes.requireUnchanged("Start a new run, or undo the change. " + BenchmarkRun.howToGoOn(directory));
+            requireTheSameNodes();
             return result;
         } catch (RunnerException e) {
+            if (first.isWholeNode()) {
+                requireTheSameNodes(); // a node can't start after 'mvn clean'
+            }
             throw failure(e, "");
         }
+    }
+
+    private void requireTheSameNodes() throws ExperimentException {
+        nodes.requireUnchanged("Start a new run, or undo the change. " + BenchmarkRun.howToGoOn(directory));
     }
 
     /**

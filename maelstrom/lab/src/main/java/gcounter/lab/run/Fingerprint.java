@@ -1,6 +1,7 @@
 package gcounter.lab.run;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import gcounter.lab.program.FileHashes;
 import gcounter.lab.program.JvmOptions;
 import gcounter.lab.program.ProgramFiles;
@@ -47,6 +48,15 @@ public final class Fingerprint {
 
         boolean matches(Use use) {
             return quickHash.equals(FileHashes.of(List.of(use.file))) || bySource.equals(use.bySource());
+        }
+
+        /** Names the changed sources in parentheses, if the file is a jar of ours. */
+        String changedSources(Use use) {
+            Map<String, String> now = use.bySource();
+            List<String> sources = Sets.union(bySource.keySet(), now.keySet()).stream()
+                    .filter(name -> !name.equals(use.name) && !Objects.equals(bySource.get(name), now.get(name)))
+                    .toList();
+            return sources.isEmpty() ? "" : " (" + String.join(", ", sources) + ")";
         }
     }
 
@@ -153,7 +163,8 @@ public final class Fingerprint {
             if (part.getValue().isNamed && !part.getValue().matches(part.getKey())) {
                 Path file = part.getKey().file;
                 String change = Files.exists(file)
-                        ? " has changed during the run, so further rounds would measure another program. "
+                        ? " has changed during the run" + part.getValue().changedSources(part.getKey())
+                                + ", so further rounds would measure another program. "
                         : " was deleted during the run, perhaps by a build that cleans. A new build undoes that. ";
                 throw new ExperimentException(file + change + advice);
             }

@@ -1,6 +1,5 @@
 package gcounter.lab.run;
 
-import gcounter.lab.document.text.ShortList;
 import gcounter.lab.program.Conditions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,6 +101,7 @@ public record RunDirectory(Path results, boolean isResumed) {
         if (recorded.isEmpty()) {
             return Optional.of("They have no record of their files. If the program is the same, add --same-program.");
         }
-        return Optional.of("Changed: " + ShortList.of(changed) + ". If that does not matter, add --same-program.");
+        // All of them, because the flag excuses all.
+        return Optional.of("Changed: " + String.join(", ", changed) + ". If that does not matter, add --same-program.");
     }
 }

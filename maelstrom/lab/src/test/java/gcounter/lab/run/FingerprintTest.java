@@ -241,7 +241,12 @@ class FingerprintTest {
 
         assertThat(second.changesSince(first.hashes()))
                 .isEqualTo(changed == null ? List.of() : List.of("gcounter/node/" + changed + ".java of now"));
-        assertThat(catchThrowable(() -> first.requireUnchanged("")) == null).isEqualTo(changed == null);
+        if (changed == null) {
+            first.requireUnchanged("");
+        } else {
+            assertThat(catchThrowable(() -> first.requireUnchanged("")))
+                    .hasMessageContaining("gcounter/node/" + changed + ".java");
+        }
     }
 
     private Path compile(String code) throws IOException {
