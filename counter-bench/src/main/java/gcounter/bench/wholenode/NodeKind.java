@@ -56,7 +56,7 @@ public enum NodeKind {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(settings.jvm().environment(program));
         builder.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
-        builder.environment().putAll(NodeBuild.skippedChecks(List.of(program))); // the launcher of bench has built it
+        builder.environment().putAll(NodeBuild.skippedChecks(List.of(program))); // also under plain JMH
         return builder.start();
     }
 }

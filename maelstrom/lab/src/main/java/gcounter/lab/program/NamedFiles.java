@@ -1,7 +1,9 @@
 package gcounter.lab.program;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,8 +20,9 @@ import java.util.stream.Stream;
 
 /**
  * Collects the files and {@link Modules} that a script names, such as {@code "$home/target/node.jar"}, and those that
- * these name in turn. Paths are looked up in the script's directory, the three above it, the user's home, the root, and
- * the directories that the script names. Notes and {@link ScriptOutput} don't count. For one thread.
+ * these name in turn. Paths are looked up in the script's directory, the three above it (also above a link's
+ * target), the user's home, the root, and the directories that the script names. Notes and {@link ScriptOutput} don't
+ * count. For one thread.
  */
 final class NamedFiles {
     private static final int LEVELS = 4;
@@ -32,6 +35,10 @@ final class NamedFiles {
     /** A path, and the variable that it may begin with. The last alternative is a name such as {@code .env}. */
     private static final Pattern NAME = Pattern.compile(
             "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
+    /** A quoted text, or a word of the shell. */
+    private static final Pattern WORD = Pattern.compile("\"[^\"\\n]*+\"|'[^'\\n]*+'|(?:\\\\ |[^\\s\"'=;|&()<>])++");
+    /** The quotation marks and escapes of such a word, and the directory that it computes. */
+    private static final Pattern NO_PATH = Pattern.compile("^.*(?:\\$\\w+|[)}])/|[\"'\\\\]");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
     /** A word that may be a directory. A command such as {@code go} is none, although one may have its name. */
@@ -63,9 +70,10 @@ final class NamedFiles {
         String inputs = ScriptOutput.inputs(code);
         Path directory = file.getParent();
         List<Path> usual = usualPlaces(directory);
-        List<String> names = NAME.matcher(inputs).results()
+        Stream<String> plain = NAME.matcher(inputs).results()
                 .filter(name -> !NO_PART.matcher(name.group("path")).matches())
-                .map(name -> expand(name, code, usual)).distinct().flatMap(NamedFiles::spellings).toList();
+                .map(name -> expand(name, code, usual)).distinct().flatMap(NamedFiles::spellings);
+        List<String> names = Stream.concat(plain, unusualNames(inputs, usual)).toList();
 
         // A script may keep a directory in a variable, or change to it.
         List<Path> paths = directories(usual, names);
@@ -90,6 +98,14 @@ final class NamedFiles {
         named.forEach(next -> add(next, roots));
     }
 
+    /** Returns the existing paths that {@link #NAME} would take apart, such as {@code "/home/zoë/my clone"}. */
+    private static Stream<String> unusualNames(String code, List<Path> places) {
+        return matches(WORD, code).stream().map(word -> NO_PATH.matcher(word).replaceAll(""))
+                .filter(word -> word.contains("/") && !word.matches("[\\w./-]*") && !NO_PART.matcher(word).matches())
+                .map(word -> new String(word.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+                .filter(name -> places.stream().anyMatch(place -> new File(place.toFile(), name).exists()));
+    }
+
     private static List<String> matches(Pattern pattern, String code) {
         return pattern.matcher(code).results().map(MatchResult::group).distinct().toList();
     }
@@ -107,6 +123,14 @@ final class NamedFiles {
         }
         return new ShellPaths(code).candidates(name).filter(path -> find(usual, path).isPresent()).findFirst()
                 .orElse(name.group("path"));
+    }
+
+    static Path realPath(Path file) {
+        try {
+            return file.toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Path target(Path link) {
@@ -128,7 +152,8 @@ final class NamedFiles {
 
     private static List<Path> usualPlaces(Path directory) {
         Path home = Path.of(System.getProperty("user.home"));
-        return Stream.concat(nearby(directory), Stream.of(home, directory.getRoot())).toList();
+        Stream<Path> around = Stream.concat(nearby(directory), nearby(realPath(directory)));
+        return Stream.concat(around, Stream.of(home, directory.getRoot())).distinct().toList();
     }
 
     /** Returns a directory and the three above it. */

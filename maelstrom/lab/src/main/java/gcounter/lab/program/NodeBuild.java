@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class NodeBuild {
     /** Lists the real paths of launchers, with colons between them. See {@code node.sh}. */
-    private static final String CHECKED = "GCOUNTER_JARS_CHECKED";
+    static final String CHECKED = "GCOUNTER_JARS_CHECKED";
 
     private NodeBuild() {}
 
@@ -24,8 +24,8 @@ public final class NodeBuild {
             throws Revision.BuildException, InterruptedException {
         for (Path module : files(program, arguments).flatMap(ProgramFiles::moduleDirectories).distinct().toList()) {
             Path scripts = module.resolveSibling(".mvn");
-            boolean isInAClone = Files.exists(scripts.resolve("checksum"));
-            if (isInAClone && build(scripts.resolve("build"), module) != 0) {
+            boolean canCheck = Files.exists(scripts.resolve("checksum")); // unlike a package, or an old revision
+            if (canCheck && build(scripts.resolve("build"), module) != 0) {
                 throw new Revision.BuildException("'" + program + "' needs a build of " + module + ".");
             }
         }
@@ -45,10 +45,10 @@ public final class NodeBuild {
         return skippedChecks(files(program, arguments).flatMap(ProgramFiles::launchers).toList());
     }
 
-    /** Returns the variable that lets these launchers skip their check. Any other still refuses a stale jar. */
+    /** Returns the variable that lets these launchers skip their check. The caller answers for their jars. */
     public static Map<String, String> skippedChecks(List<Path> launchers) {
         Stream<String> inherited = Stream.ofNullable(System.getenv(CHECKED));
-        Stream<String> own = launchers.stream().map(ProgramFiles::realPath).map(Path::toString);
+        Stream<String> own = launchers.stream().map(NamedFiles::realPath).map(Path::toString);
         return Map.of(CHECKED, Stream.concat(inherited, own).collect(Collectors.joining(":")));
     }
 

@@ -1,8 +1,6 @@
 package gcounter.lab.program;
 
 import com.google.common.collect.Sets;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -49,7 +47,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         String script = code(program);
         if (!isLauncher(script)) {
             Stream<Path> onPath = onPath(commands(List.of(program)), environment);
-            Stream<Path> computed = ComputedNames.programs(program, named.directories(), environment).stream();
+            Stream<Path> computed = ComputedNames.programs(named, environment).stream();
             Stream.concat(onPath, computed).filter(file -> isLauncher(code(file))).forEach(named::add);
         }
         boolean namesNode = named.files().stream().anyMatch(file -> isNode(file) && !isInstalled(file, environment));
@@ -188,16 +186,8 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
     }
 
     private static Stream<Path> jarOf(Path launcher) {
-        Path home = realPath(launcher).resolveSibling("..").normalize();
+        Path home = NamedFiles.realPath(launcher).resolveSibling("..").normalize();
         return JAR.matcher(code(launcher)).results().map(jar -> home.resolve(jar.group()));
-    }
-
-    static Path realPath(Path file) {
-        try {
-            return file.toRealPath();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** A hash of the contents of the readable files. It does not depend on the program's directory. */

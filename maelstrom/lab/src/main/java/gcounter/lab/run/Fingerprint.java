@@ -50,13 +50,17 @@ public final class Fingerprint {
             return quickHash.equals(FileHashes.of(List.of(use.file))) || bySource.equals(use.bySource());
         }
 
-        /** Names the changed sources in parentheses, if the file is a jar of ours. */
-        String changedSources(Use use) {
+        /** Returns a sentence on a file that does not match. For a jar of ours, it names the changed sources. */
+        String describeChange(Use use) {
+            if (Files.notExists(use.file)) {
+                return use.file + " was deleted during the run. If a build has cleaned it away, build again.";
+            }
             Map<String, String> now = use.bySource();
             List<String> sources = Sets.union(bySource.keySet(), now.keySet()).stream()
                     .filter(name -> !name.equals(use.name) && !Objects.equals(bySource.get(name), now.get(name)))
                     .toList();
-            return sources.isEmpty() ? "" : " (" + String.join(", ", sources) + ")";
+            String inside = sources.isEmpty() ? "" : ", in " + String.join(", ", sources);
+            return use.file + " has changed during the run" + inside + ".";
         }
     }
 
@@ -159,15 +163,12 @@ public final class Fingerprint {
      * @throws ExperimentException if a file has changed or is gone
      */
     public void requireUnchanged(String advice) throws ExperimentException {
-        for (Map.Entry<Use, Part> part : parts.entrySet()) {
-            if (part.getValue().isNamed && !part.getValue().matches(part.getKey())) {
-                Path file = part.getKey().file;
-                String change = Files.exists(file)
-                        ? " has changed during the run" + part.getValue().changedSources(part.getKey())
-                                + ", so further rounds would measure another program. "
-                        : " was deleted during the run, perhaps by a build that cleans. A new build undoes that. ";
-                throw new ExperimentException(file + change + advice);
-            }
+        List<String> changes = parts.entrySet().stream()
+                .filter(part -> part.getValue().isNamed && !part.getValue().matches(part.getKey()))
+                .map(part -> part.getValue().describeChange(part.getKey())).distinct().toList();
+        if (!changes.isEmpty()) {
+            throw new ExperimentException(String.join(" ", changes) + " Further rounds would measure another program. "
+                    + advice);
         }
     }
 }

@@ -28,7 +28,9 @@ class NodeBuildIT {
     @BeforeEach
     void makeAClone() throws IOException {
         clone = directory.toRealPath().resolve("clone");
-        for (String script : List.of("maelstrom/counter", "maelstrom/node.sh", ".mvn/checksum", MUTEX)) {
+        List<String> scripts =
+                List.of("maelstrom/counter", "maelstrom/node.sh", "maelstrom/launcher.sh", ".mvn/checksum", MUTEX);
+        for (String script : scripts) {
             Files.createDirectories(clone.resolve(script).getParent());
             Programs.copy(Repository.path(script), clone.resolve(script));
         }
@@ -36,6 +38,9 @@ class NodeBuildIT {
         Files.writeString(clone.resolve(".mvn/build"), "echo \"$2\" >>'" + built + "'");
         Files.createDirectory(directory.resolve("own"));
         Files.createSymbolicLink(directory.resolve("own/link"), clone.resolve(MUTEX));
+        Files.createSymbolicLink(directory.resolve("own/baselines"), clone.resolve("counter-bench"));
+        Files.createSymbolicLink(directory.resolve("my clone"), clone);
+        Programs.write(directory.resolve("own/inner"), "#!/bin/sh\nexec ../clone/counter-bench/$KIND-node\n");
     }
 
     private Path wrapper(String code) throws IOException {
@@ -56,6 +61,14 @@ class NodeBuildIT {
             kind=mutex; exec CLONE/counter-bench/$kind-node      % counter-bench % counter-bench/mutex-node
             top=CLONE; exec "$top/counter-bench/$1"              % counter-bench % counter-bench/mutex-node
             cd CLONE/counter-bench; exec "./${KIND:-mutex}-node" % counter-bench % counter-bench/mutex-node
+            b=CLONE/counter-bench; exec $b/$1                    % counter-bench % counter-bench/mutex-node
+            exec ./baselines/mutex-node                          % counter-bench % counter-bench/mutex-node
+            exec ./baselines/$1-node                             % counter-bench % counter-bench/mutex-node
+            exec ./inner                                         % counter-bench % counter-bench/mutex-node
+            exec "../my clone/counter-bench/mutex-node" -v       % counter-bench % counter-bench/mutex-node
+            exec ../my\\ clone/maelstrom/counter                 % counter-node  % maelstrom/counter
+            exec "$(dirname "$0")/../my clone/maelstrom/counter" % counter-node  % maelstrom/counter
+            top='../my clone'; exec "$top/maelstrom/counter"     % counter-node  % maelstrom/counter
             """)
     void buildsWhatAWrapperStarts(String code, String module, String launcher) throws Exception {
         Path wrapper = wrapper(code);
@@ -64,6 +77,9 @@ class NodeBuildIT {
 
         assertThat(Files.readAllLines(built)).containsExactly(module);
         assertThat(skipping(wrapper, List.of())).contains(clone.resolve(launcher).toString());
+        Path jar = Files.createDirectories(clone.resolve(module + "/target")).resolve(module + "-app.jar");
+        Files.writeString(jar, "built");
+        assertThat(ProgramFiles.of(wrapper).files()).map(NamedFiles::realPath).contains(jar);
     }
 
     @Test
@@ -75,7 +91,7 @@ class NodeBuildIT {
 
         assertThat(Files.readAllLines(built)).containsExactly("counter-bench");
         assertThat(skipping(wrapper, List.of(mutex.toString()))).contains(mutex.toString());
-        assertThat(ProgramFiles.of(wrapper, Map.of("NODE", mutex.toString())).launchers()).containsExactly(mutex);
+        assertThat(ProgramFiles.of(wrapper, Map.of("NODE", mutex + " -v")).launchers()).containsExactly(mutex);
     }
 
     @Test

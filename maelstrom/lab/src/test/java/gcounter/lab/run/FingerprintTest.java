@@ -249,6 +249,19 @@ class FingerprintTest {
         }
     }
 
+    @Test
+    void aRunThatStopsNamesEveryChangedFile() throws IOException {
+        write("first.sh", "a=1");
+        write("second.sh", "b=1");
+        Fingerprint fingerprint = NONE.with("", write("start", "#!/bin/sh\n. ./first.sh\n. ./second.sh"));
+
+        write("first.sh", "a=2");
+        write("second.sh", "b=2");
+
+        assertThat(catchThrowable(() -> fingerprint.requireUnchanged("")))
+                .hasMessageContainingAll("first.sh", "second.sh");
+    }
+
     private Path compile(String code) throws IOException {
         Path source = write("Lane.java", "package gcounter.node; " + code.replace('~', '\n'));
         Path classes = Files.createTempDirectory(directory, "classes");

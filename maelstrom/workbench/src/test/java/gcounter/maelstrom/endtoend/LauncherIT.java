@@ -203,6 +203,25 @@ class LauncherIT {
         return bin.resolve("app");
     }
 
+    /** The baseline's library only notes what its launcher may skip, so each command ends with the first node. */
+    @ParameterizedTest
+    @CsvSource({"test, ''", "sweep, mutex="})
+    void buildsABaselineAndLetsItSkipItsCheck(String command, String name) throws Exception {
+        Path root = checkout().toRealPath();
+        Path mutex = root.resolve("counter-bench/mutex-node");
+        Path log = directory.resolve("calls.log");
+        Programs.copy(LAUNCHERS.resolve("../counter-bench/mutex-node"), mutex);
+        Files.createFile(root.resolve(".mvn/checksum"));
+        Files.writeString(root.resolve(".mvn/build"), "echo \"$*\" >>'" + log + "'");
+        Files.writeString(root.resolve("maelstrom/node.sh"), "echo \"$GCOUNTER_JARS_CHECKED\" >>'" + log + "'; exit 1");
+        Files.writeString(directory.resolve("flags"), "--node-count 1 --rate 5 --bin '" + name + mutex + "'");
+
+        String output = output(launch(directory, root.resolve("maelstrom/maelstrom"), command, "@flags").start());
+
+        assertThat(Files.readAllLines(log)).as(output).startsWith("maelstrom counter-node maelstrom/workbench",
+                "maelstrom counter-bench").endsWith(root.resolve("maelstrom/counter") + ":" + mutex);
+    }
+
     /** A directory with the few tools that the launcher needs, and neither Java nor Maven. */
     private String tools() throws IOException {
         Path tools = Files.createDirectory(directory.resolve("tools"));
