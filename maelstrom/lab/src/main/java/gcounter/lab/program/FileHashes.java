@@ -31,6 +31,9 @@ public final class FileHashes {
     private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
     /** A class of ours that has a source. The group leaves out the name of an inner class. */
     private static final Pattern OWN_CLASS = Pattern.compile("(gcounter/(?!.*/jmh_generated/)[^$]+).*\\.class");
+    /** Notes, and the resources of our tools, such as a report's style sheet. No measurement depends on them. */
+    private static final Pattern UNMEASURED =
+            Pattern.compile(NamedFiles.NOTE + "|gcounter/(?:lab|services)/.*(?<!\\.class)");
 
     private FileHashes() {}
 
@@ -73,8 +76,10 @@ public final class FileHashes {
                 if (own.matches()) {
                     digests.computeIfAbsent(own.group(1) + ".java", _ -> Hashing.sha256().newHasher())
                             .putBytes(withoutLineNumbers(jar, entry));
-                } else if (!entry.isDirectory()) {
-                    digest(entry, digests.computeIfAbsent(name, _ -> Hashing.sha256().newHasher()));
+                } else if (!entry.isDirectory() && !UNMEASURED.matcher(entry.getName()).matches()) {
+                    boolean isOwnResource = entry.getName().matches("gcounter/.*(?<!\\.class)");
+                    String source = isOwnResource ? entry.getName() : name;
+                    digest(entry, digests.computeIfAbsent(source, _ -> Hashing.sha256().newHasher()));
                 }
             }
             return new TreeMap<>(Maps.transformValues(digests, FileHashes::text));

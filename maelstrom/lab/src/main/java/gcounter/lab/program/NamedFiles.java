@@ -25,12 +25,14 @@ import java.util.stream.Stream;
  * count. For one thread.
  */
 final class NamedFiles {
+    /** A pattern for the path of a note. */
+    static final String NOTE = "(?i:.*\\.(?:md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt)";
+
     private static final int LEVELS = 4;
     /** A relative import leaves out the extension, and so may the argument of {@code node}. */
     private static final List<String> IMPLIED = List.of(".js", ".json", ".rb");
     /** A script may also name its logs, notes, the script that builds it, and the JDK, which is a condition. */
-    private static final Pattern NO_PART = Pattern.compile(
-            "(?i).*\\.(?:log|pid|lock|md|markdown|rst|adoc|org)|.*(?:notes?|readme|todo)\\.txt|bin/java"
+    private static final Pattern NO_PART = Pattern.compile(NOTE + "|(?i).*\\.(?:log|pid|lock)|bin/java"
             + "|(?:\\.mvn|gradle/wrapper)/.*|.*/\\."); // the start of sed's s/.*/
     /** A path, and the variable that it may begin with. The last alternative is a name such as {@code .env}. */
     private static final Pattern NAME = Pattern.compile(

@@ -249,6 +249,22 @@ class FingerprintTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"gcounter/lab/document/page.css, false", "gcounter/services/etcd/errors.txt, false", "NOTES.md, false",
+        "gcounter/node/notes.txt, false", "gcounter/node/tuning.properties, true"})
+    void aResourceCountsByItsNameUnlessItIsANoteOrOfATool(String resource, boolean counts) throws IOException {
+        write("resources/library.properties", "first");
+        String jar = directory.resolve("node.jar").toString();
+        run("jar", "cf", jar, "-C", directory.resolve("resources").toString(), ".");
+        Map<String, String> recorded = NONE.with("", Path.of(jar)).hashes();
+
+        write("resources/" + resource, "new");
+        run("jar", "cf", jar, "-C", directory.resolve("resources").toString(), ".");
+
+        assertThat(NONE.with("", Path.of(jar)).changesSince(recorded))
+                .isEqualTo(counts ? List.of(resource) : List.of());
+    }
+
     @Test
     void aRunThatStopsNamesEveryChangedFile() throws IOException {
         write("first.sh", "a=1");
