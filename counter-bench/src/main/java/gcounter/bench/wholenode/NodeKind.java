@@ -56,7 +56,7 @@ public enum NodeKind {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(settings.jvm().environment(program));
         builder.environment().put("GCOUNTER_AWAIT_ARCHIVE", "1");
-        builder.environment().putAll(NodeBuild.skippedChecks(List.of(program))); // also under plain JMH
+        builder.environment().putAll(NodeBuild.skippedChecks(List.of(program))); // bench or the user has built them
         return builder.start();
     }
 }

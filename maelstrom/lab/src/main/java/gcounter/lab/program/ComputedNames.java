@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 /** Finds the files that wrappers may start by a variable, or as one of several baselines. Stateless. */
 final class ComputedNames {
     private static final String BASELINES = "counter-bench";
-    /** Their directory without the whole name of a file, as in {@code counter-bench/$1}; or {@code $kind-node}. */
+    /** A baseline's name with a variable in it, as in {@code counter-bench/$1} or {@code ./$kind-node}. */
     private static final Pattern ANY_BASELINE =
-            Pattern.compile(BASELINES + "(?![\\w.-]|/[\\w.-]++(?![${]))|(?:\\$\\w+|})\"?-node\\b");
+            Pattern.compile(BASELINES + "\"?/[\\w\"-]*[${]|(?:\\$\\w+|})\"?-node\\b");
 
     private ComputedNames() {}
 

@@ -31,6 +31,8 @@ public final class FileHashes {
     private static final Pattern ORIGIN = Pattern.compile("META-INF/(?:MANIFEST\\.MF|sources/.*)");
     /** A class of ours that has a source. The group leaves out the name of an inner class. */
     private static final Pattern OWN_CLASS = Pattern.compile("(gcounter/(?!.*/jmh_generated/)[^$]+).*\\.class");
+    /** A resource in one of our packages, or at the top of the jar. */
+    private static final Pattern OWN_RESOURCE = Pattern.compile("(?:gcounter/.*|[^/]*)(?<!\\.class)");
     /** Notes, and the resources of our tools, such as a report's style sheet. No measurement depends on them. */
     private static final Pattern UNMEASURED =
             Pattern.compile(NamedFiles.NOTE + "|gcounter/(?:lab|services)/.*(?<!\\.class)");
@@ -77,8 +79,7 @@ public final class FileHashes {
                     digests.computeIfAbsent(own.group(1) + ".java", _ -> Hashing.sha256().newHasher())
                             .putBytes(withoutLineNumbers(jar, entry));
                 } else if (!entry.isDirectory() && !UNMEASURED.matcher(entry.getName()).matches()) {
-                    boolean isOwnResource = entry.getName().matches("gcounter/.*(?<!\\.class)");
-                    String source = isOwnResource ? entry.getName() : name;
+                    String source = OWN_RESOURCE.matcher(entry.getName()).matches() ? entry.getName() : name;
                     digest(entry, digests.computeIfAbsent(source, _ -> Hashing.sha256().newHasher()));
                 }
             }

@@ -1,10 +1,10 @@
 package gcounter.lab.program;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,8 +39,10 @@ final class NamedFiles {
             "(?:" + ShellPaths.VARIABLE + "/)?(?<path>(?:[\\w.-]+/)+[\\w.-]+|[\\w.-]+\\.\\w+|(?<=[\"'/ =])\\.[\\w-]+)");
     /** A quoted text, or a word of the shell. */
     private static final Pattern WORD = Pattern.compile("\"[^\"\\n]*+\"|'[^'\\n]*+'|(?:\\\\ |[^\\s\"'=;|&()<>])++");
-    /** The quotation marks and escapes of such a word, and the directory that it computes. */
-    private static final Pattern NO_PATH = Pattern.compile("^.*(?:\\$\\w+|[)}])/|[\"'\\\\]");
+    /** The quotation marks and escapes of such a word. */
+    private static final Pattern QUOTING = Pattern.compile("^[\"']|[\"']$|\\\\");
+    /** The start of a path, up to the end of a directory that it may compute. */
+    private static final Pattern COMPUTED = Pattern.compile("^(?:.*(?:\\$\\w+|[)}]))?/");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
     /** A word that may be a directory. A command such as {@code go} is none, although one may have its name. */
@@ -75,7 +77,7 @@ final class NamedFiles {
         Stream<String> plain = NAME.matcher(inputs).results()
                 .filter(name -> !NO_PART.matcher(name.group("path")).matches())
                 .map(name -> expand(name, code, usual)).distinct().flatMap(NamedFiles::spellings);
-        List<String> names = Stream.concat(plain, unusualNames(inputs, usual)).toList();
+        List<String> names = Stream.concat(plain, unusualNames(inputs)).toList();
 
         // A script may keep a directory in a variable, or change to it.
         List<Path> paths = directories(usual, names);
@@ -100,12 +102,22 @@ final class NamedFiles {
         named.forEach(next -> add(next, roots));
     }
 
-    /** Returns the existing paths that {@link #NAME} would take apart, such as {@code "/home/zoë/my clone"}. */
-    private static Stream<String> unusualNames(String code, List<Path> places) {
-        return matches(WORD, code).stream().map(word -> NO_PATH.matcher(word).replaceAll(""))
-                .filter(word -> word.contains("/") && !word.matches("[\\w./-]*") && !NO_PART.matcher(word).matches())
-                .map(word -> new String(word.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
-                .filter(name -> places.stream().anyMatch(place -> new File(place.toFile(), name).exists()));
+    /** Returns the paths that {@link #NAME} would take apart, such as {@code "$here/my node.js"} or {@code /zoë}. */
+    private static Stream<String> unusualNames(String code) {
+        return matches(WORD, code).stream().filter(word -> word.contains("/") || word.contains("."))
+                .map(word -> QUOTING.matcher(word).replaceAll(""))
+                .flatMap(path -> Stream.of(path, COMPUTED.matcher(path).replaceFirst(""))).distinct()
+                .filter(path -> !path.matches("[\\w./-]*") && !NO_PART.matcher(path).matches())
+                .map(path -> new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+                .filter(NamedFiles::isPath);
+    }
+
+    private static boolean isPath(String text) {
+        try {
+            return Path.of(text).getNameCount() > 0;
+        } catch (InvalidPathException _) {
+            return false;
+        }
     }
 
     private static List<String> matches(Pattern pattern, String code) {

@@ -3,6 +3,7 @@ package gcounter.lab.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gcounter.lab.run.Fingerprint;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Repository;
 import java.io.IOException;
@@ -39,7 +40,7 @@ class NodeBuildIT {
         Files.createDirectory(directory.resolve("own"));
         Files.createSymbolicLink(directory.resolve("own/link"), clone.resolve(MUTEX));
         Files.createSymbolicLink(directory.resolve("own/baselines"), clone.resolve("counter-bench"));
-        Files.createSymbolicLink(directory.resolve("my clone"), clone);
+        Files.createSymbolicLink(directory.resolve("my copy"), clone);
         Programs.write(directory.resolve("own/inner"), "#!/bin/sh\nexec ../clone/counter-bench/$KIND-node\n");
     }
 
@@ -61,14 +62,14 @@ class NodeBuildIT {
             kind=mutex; exec CLONE/counter-bench/$kind-node      % counter-bench % counter-bench/mutex-node
             top=CLONE; exec "$top/counter-bench/$1"              % counter-bench % counter-bench/mutex-node
             cd CLONE/counter-bench; exec "./${KIND:-mutex}-node" % counter-bench % counter-bench/mutex-node
-            b=CLONE/counter-bench; exec $b/$1                    % counter-bench % counter-bench/mutex-node
+            cd CLONE; echo counter-bench; exec maelstrom/counter % counter-node  % maelstrom/counter
             exec ./baselines/mutex-node                          % counter-bench % counter-bench/mutex-node
             exec ./baselines/$1-node                             % counter-bench % counter-bench/mutex-node
             exec ./inner                                         % counter-bench % counter-bench/mutex-node
-            exec "../my clone/counter-bench/mutex-node" -v       % counter-bench % counter-bench/mutex-node
-            exec ../my\\ clone/maelstrom/counter                 % counter-node  % maelstrom/counter
-            exec "$(dirname "$0")/../my clone/maelstrom/counter" % counter-node  % maelstrom/counter
-            top='../my clone'; exec "$top/maelstrom/counter"     % counter-node  % maelstrom/counter
+            exec "../my copy/counter-bench/mutex-node" -v        % counter-bench % counter-bench/mutex-node
+            exec ../my\\ copy/maelstrom/counter                  % counter-node  % maelstrom/counter
+            exec "$(dirname "$0")/../my copy/maelstrom/counter"  % counter-node  % maelstrom/counter
+            top='../my copy'; exec "$top/maelstrom/counter"      % counter-node  % maelstrom/counter
             """)
     void buildsWhatAWrapperStarts(String code, String module, String launcher) throws Exception {
         Path wrapper = wrapper(code);
@@ -92,6 +93,16 @@ class NodeBuildIT {
         assertThat(Files.readAllLines(built)).containsExactly("counter-bench");
         assertThat(skipping(wrapper, List.of(mutex.toString()))).contains(mutex.toString());
         assertThat(ProgramFiles.of(wrapper, Map.of("NODE", mutex + " -v")).launchers()).containsExactly(mutex);
+    }
+
+    @Test
+    void aNewBaselineDoesNotChangeAWrapperThatChoosesOne() throws Exception {
+        Path wrapper = wrapper("exec CLONE/counter-bench/$1-node");
+        Map<String, String> recorded = Fingerprint.NONE.with("", wrapper).hashes();
+
+        Programs.copy(clone.resolve(MUTEX), clone.resolve("counter-bench/try-node"));
+
+        assertThat(Fingerprint.NONE.with("", wrapper).changesSince(recorded)).isEmpty();
     }
 
     @Test

@@ -251,7 +251,7 @@ class FingerprintTest {
 
     @ParameterizedTest
     @CsvSource({"gcounter/lab/document/page.css, false", "gcounter/services/etcd/errors.txt, false", "NOTES.md, false",
-        "gcounter/node/notes.txt, false", "gcounter/node/tuning.properties, true"})
+        "gcounter/node/notes.txt, false", "gcounter/node/tuning.properties, true", "table.txt, true"})
     void aResourceCountsByItsNameUnlessItIsANoteOrOfATool(String resource, boolean counts) throws IOException {
         write("resources/library.properties", "first");
         String jar = directory.resolve("node.jar").toString();
@@ -263,6 +263,25 @@ class FingerprintTest {
 
         assertThat(NONE.with("", Path.of(jar)).changesSince(recorded))
                 .isEqualTo(counts ? List.of(resource) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '%', quoteCharacter = '`', textBlock = """
+            exec node "$(dirname "$0")/my node.js"               % my node.js
+            exec node "$here"/my\\ node.js                       % my node.js
+            cd ./sub && exec node 'my node.js'                   % sub/my node.js
+            top="$here/my copy"; exec "$top/bin/start"           % my copy/bin/start
+            exec "TOP/Al's/bin/start"                            % Al's/bin/start
+            exec "TOP/Copy (2)/bin/start"                        % Copy (2)/bin/start
+            exec TOP/c++/bin/start                               % c++/bin/start
+            tee -a "TOP/my logs/in.txt" | "TOP/my copy/start.js" % my copy/start.js
+            """)
+    void aPathMayHaveAnyCharacter(String code, String reached) throws IOException {
+        write(reached, "first");
+        write("my logs/in.txt", "output");
+        Path wrapper = write("wrapper", "#!/bin/sh\n" + code.replace("TOP", directory.toString()));
+
+        assertThat(NONE.with("", wrapper).hashes()).containsOnlyKeys("wrapper", reached);
     }
 
     @Test
