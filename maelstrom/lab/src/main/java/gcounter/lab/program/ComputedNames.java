@@ -23,7 +23,9 @@ final class ComputedNames {
                 .map(environment::get)
                 .flatMap(value -> Stream.of(value, value.split(" ", 2)[0])) // arguments may follow
                 .map(File::new).filter(File::isAbsolute).toList();
-        boolean choosesABaseline = scripts.stream().anyMatch(one -> ANY_BASELINE.matcher(one.searchedCode()).find());
+        boolean namesALauncher = scripts.stream().map(ScriptText::searchedCode).anyMatch(ProgramFiles::isLauncher);
+        boolean choosesABaseline = scripts.stream().map(ScriptText::searchedCode)
+                .anyMatch(code -> ANY_BASELINE.matcher(code).find() || (!namesALauncher && code.contains(BASELINES)));
         Stream<File> baselines = Stream.concat(named.directories().stream().map(Path::toFile), values.stream())
                 .filter(_ -> choosesABaseline)
                 .flatMap(place -> Stream.of(place, new File(place, BASELINES)))

@@ -40,9 +40,9 @@ final class NamedFiles {
     /** A quoted text, or a word of the shell. */
     private static final Pattern WORD = Pattern.compile("\"[^\"\\n]*+\"|'[^'\\n]*+'|(?:\\\\ |[^\\s\"'=;|&()<>])++");
     /** The quotation marks and escapes of such a word. */
-    private static final Pattern QUOTING = Pattern.compile("^[\"']|[\"']$|\\\\");
-    /** The start of a path, up to the end of a directory that it may compute. */
-    private static final Pattern COMPUTED = Pattern.compile("^(?:.*(?:\\$\\w+|[)}]))?/");
+    private static final Pattern QUOTING = Pattern.compile("^[\"']+|[\"']+$|\\\\");
+    /** The directory that a word computes. After {@code "$(dirname "$0"}, the word begins with a parenthesis. */
+    private static final Pattern COMPUTED = Pattern.compile("^(?:.*\\$(?:\\w+|\\{[^}]*}|\\([^)]*\\))|\\))?/");
     /** The last part of a path, if it has no extension. It counts if it is a program. */
     private static final Pattern BARE_NAME = Pattern.compile("(?<=/)[\\w-]+(?![\\w./-])");
     /** A word that may be a directory. A command such as {@code go} is none, although one may have its name. */
@@ -106,7 +106,7 @@ final class NamedFiles {
     private static Stream<String> unusualNames(String code) {
         return matches(WORD, code).stream().filter(word -> word.contains("/") || word.contains("."))
                 .map(word -> QUOTING.matcher(word).replaceAll(""))
-                .flatMap(path -> Stream.of(path, COMPUTED.matcher(path).replaceFirst(""))).distinct()
+                .map(path -> COMPUTED.matcher(path).replaceFirst(""))
                 .filter(path -> !path.matches("[\\w./-]*") && !NO_PART.matcher(path).matches())
                 .map(path -> new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
                 .filter(NamedFiles::isPath);

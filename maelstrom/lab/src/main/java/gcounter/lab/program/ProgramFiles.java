@@ -140,7 +140,7 @@ public record ProgramFiles(Path program, String script, Set<Path> files, Set<Bui
         return isLauncher(script);
     }
 
-    private static boolean isLauncher(String code) {
+    static boolean isLauncher(String code) {
         return JAR.matcher(code).find() && reads(code, JvmOptions.LAUNCHER_VARIABLE);
     }
 

@@ -14,7 +14,7 @@ final class ScriptOutput {
     /** A pair of parentheses, with up to two more levels inside. */
     private static final String GROUP = "\\((?:[^()]|\\((?:[^()]|\\([^()]*+\\))*+\\))*+\\)";
     private static final String ARGUMENT = "(?:[^,()\\n]|" + GROUP + ")++";
-    private static final String QUOTED_PATH = "\"(?=[\\w/$.~])(?:\\$" + GROUP + "|[^\"\\n])++\"";
+    private static final String QUOTED_PATH = "\"(?=[\\w$~]|\\.*/)(?:\\$" + GROUP + "|[^\"\\n])++\"";
     private static final String IN_A_WORD = "(?:\\$" + GROUP + "|[^\\s;|&(])";
     private static final String WORD = "(?:" + QUOTED_PATH + "|" + IN_A_WORD + ")" + IN_A_WORD + "*+";
     private static final String PATH_OBJECT = "(?:\\b\\w+|" + GROUP + ")";

@@ -127,9 +127,7 @@ public final class Fingerprint {
 
     private Set<String> recordedOrNamed(Map<String, String> recorded) {
         Set<String> names = new TreeSet<>(recorded.keySet());
-        // A wrapper that chooses among the baselines has all of them, but does not start a new one.
-        Map<Use, Part> named = Maps.filterKeys(Maps.filterValues(parts, Part::isNamed), use -> !use.isOurScript);
-        names.addAll(hashes(named).keySet());
+        names.addAll(hashes(Maps.filterValues(parts, Part::isNamed)).keySet());
         return names;
     }
 

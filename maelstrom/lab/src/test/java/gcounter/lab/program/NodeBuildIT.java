@@ -3,7 +3,6 @@ package gcounter.lab.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gcounter.lab.run.Fingerprint;
 import gcounter.testkit.Programs;
 import gcounter.testkit.Repository;
 import java.io.IOException;
@@ -62,6 +61,7 @@ class NodeBuildIT {
             kind=mutex; exec CLONE/counter-bench/$kind-node      % counter-bench % counter-bench/mutex-node
             top=CLONE; exec "$top/counter-bench/$1"              % counter-bench % counter-bench/mutex-node
             cd CLONE/counter-bench; exec "./${KIND:-mutex}-node" % counter-bench % counter-bench/mutex-node
+            b=CLONE/counter-bench; exec $b/$1                    % counter-bench % counter-bench/mutex-node
             cd CLONE; echo counter-bench; exec maelstrom/counter % counter-node  % maelstrom/counter
             exec ./baselines/mutex-node                          % counter-bench % counter-bench/mutex-node
             exec ./baselines/$1-node                             % counter-bench % counter-bench/mutex-node
@@ -93,16 +93,6 @@ class NodeBuildIT {
         assertThat(Files.readAllLines(built)).containsExactly("counter-bench");
         assertThat(skipping(wrapper, List.of(mutex.toString()))).contains(mutex.toString());
         assertThat(ProgramFiles.of(wrapper, Map.of("NODE", mutex + " -v")).launchers()).containsExactly(mutex);
-    }
-
-    @Test
-    void aNewBaselineDoesNotChangeAWrapperThatChoosesOne() throws Exception {
-        Path wrapper = wrapper("exec CLONE/counter-bench/$1-node");
-        Map<String, String> recorded = Fingerprint.NONE.with("", wrapper).hashes();
-
-        Programs.copy(clone.resolve(MUTEX), clone.resolve("counter-bench/try-node"));
-
-        assertThat(Fingerprint.NONE.with("", wrapper).changesSince(recorded)).isEmpty();
     }
 
     @Test

@@ -273,6 +273,9 @@ class FingerprintTest {
             top="$here/my copy"; exec "$top/bin/start"           % my copy/bin/start
             exec "TOP/Al's/bin/start"                            % Al's/bin/start
             exec "TOP/Copy (2)/bin/start"                        % Copy (2)/bin/start
+            exec "$here/Copy (2)/start.js"                       % Copy (2)/start.js
+            exec sh -c "'TOP/my copy/start.js'"                  % my copy/start.js
+            python3 -c '"<{}>".format(open("delay.cfg"))'        % delay.cfg
             exec TOP/c++/bin/start                               % c++/bin/start
             tee -a "TOP/my logs/in.txt" | "TOP/my copy/start.js" % my copy/start.js
             """)
@@ -282,6 +285,15 @@ class FingerprintTest {
         Path wrapper = write("wrapper", "#!/bin/sh\n" + code.replace("TOP", directory.toString()));
 
         assertThat(NONE.with("", wrapper).hashes()).containsOnlyKeys("wrapper", reached);
+    }
+
+    @Test
+    void aPathOutOfTheWrappersDirectoryLeavesItsNamesakeAlone() throws IOException {
+        write("src/node.py", "used");
+        write("second/src/node.py", "unused");
+        Path wrapper = write("second/start", "#!/bin/sh\nexec python3 \"$(dirname \"$0\")/../src/node.py\"");
+
+        assertThat(NONE.with("", wrapper).hashes()).containsOnlyKeys("start", "../src/node.py");
     }
 
     @Test
