@@ -23,8 +23,9 @@ final class ComputedNames {
                 .map(environment::get)
                 .flatMap(value -> Stream.of(value, value.split(" ", 2)[0])) // arguments may follow
                 .map(File::new).filter(File::isAbsolute).toList();
-        boolean namesALauncher = scripts.stream().map(ScriptText::searchedCode).anyMatch(ProgramFiles::isLauncher);
-        boolean choosesABaseline = scripts.stream().map(ScriptText::searchedCode)
+        List<String> codes = scripts.stream().map(ScriptText::searchedCode).toList();
+        boolean namesALauncher = codes.stream().anyMatch(ProgramFiles::isLauncher);
+        boolean choosesABaseline = codes.stream()
                 .anyMatch(code -> ANY_BASELINE.matcher(code).find() || (!namesALauncher && code.contains(BASELINES)));
         Stream<File> baselines = Stream.concat(named.directories().stream().map(Path::toFile), values.stream())
                 .filter(_ -> choosesABaseline)
